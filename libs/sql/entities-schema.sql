@@ -228,6 +228,26 @@ CREATE OR REPLACE FUNCTION pando_entity_clock()
  LANGUAGE sql
 AS $function$select cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)$function$;
 
+CREATE OR REPLACE FUNCTION pando_entity_copy_as_dead(in_cluster integer, in_now bigint, dead_guard integer[], dead_nr bigint[], dead_name text[], dead_digest bytea[], dead_attempts integer[], dead_error bytea[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+begin
+    insert into pando_entity_item
+        (name, name_digest, attempts, error, dead_since, status,
+        due_at, cluster, shard, type, kind, id, owner, payload, trace)
+    select d.name, d.digest, d.attempts, d.error, in_now, 3 /* dead */,
+        i.due_at, i.cluster, i.shard, i.type, i.kind, i.id, i.owner, i.payload, i.trace
+    from unnest(dead_guard, dead_nr, dead_name, dead_digest, dead_attempts, dead_error)
+            d (guard, nr, name, digest, attempts, error),
+        lateral (select * from pando_entity_item i where i.nr = d.nr limit 1) i
+    where i.cluster = in_cluster and not fenced[d.guard];
+end
+$function$;
+
 CREATE OR REPLACE FUNCTION pando_entity_end_stalled(in_cluster integer, in_holder bigint, in_locker xid)
  RETURNS void
  LANGUAGE plpgsql

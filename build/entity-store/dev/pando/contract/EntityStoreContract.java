@@ -973,6 +973,22 @@ public abstract class EntityStoreContract {
     }
 
     @Test
+    void aMessageThatIsSetAsideIsADeadLetterThatHoldsNothingBack() {
+        List<String> sent = holdBack(250);
+        long number = store.admin().deadLetters(0, 9).getFirst().item().number();
+        change(B)
+                .settle(new Settlement.SetAside(number, "own sender", 2, "refused"))
+                .commit();
+        assertThat(drain(B, NOW)).isEqualTo(sent.subList(1, sent.size()));
+        assertThat(store.admin().deadLetters(0, 9)).singleElement().satisfies(dead -> {
+            assertThat(dead.error()).isEqualTo("refused");
+            assertThat(dead.time()).isEqualTo(NOW);
+            assertThat(store.admin().retryDeadLetter(dead.item().number())).isTrue();
+        });
+        assertThat(drain(B, NOW)).containsExactly(sent.getFirst());
+    }
+
+    @Test
     void aRetriedDeadLetterComesFirstAndAllHeldBackMessagesFollowInOrder() {
         List<String> sent = holdBack(250);
         long number = store.admin().deadLetters(0, 9).getFirst().item().number();

@@ -109,6 +109,7 @@ public final class Pando implements AutoCloseable {
     /// Sends a request and waits for its answer.
     ///
     /// @return null for an `Ask<E, Void>`
+    /// @throws RefusedException if the handler has thrown one
     /// @throws EntityException whose reason says whether the request may have taken effect
     public <E extends Entity<?, ?>, R> R call(E entity, Ask<E, R> request) {
         return call(entity, request, runtime.settings().callTimeout());
@@ -121,7 +122,7 @@ public final class Pando implements AutoCloseable {
 
     /// As [#call(Entity, Ask)], under an idempotency key, such as that of an HTTP request. A later call to the same
     /// entity with the same key gets the first answer and changes nothing, for 24 hours by default. A request that
-    /// has failed does not use up its key.
+    /// has failed does not use up its key, but a refused one does.
     ///
     /// @throws EntityException also if the key was used for another request to this entity
     public <E extends Entity<?, ?>, R> R callOnce(String idempotencyKey, E entity, Ask<E, R> request) {
@@ -154,6 +155,23 @@ public final class Pando implements AutoCloseable {
     public <E extends Entity<?, ?>, R> Optional<R> await(
             E entity, Ask<E, R> read, Predicate<? super R> condition, Duration timeout) {
         return runtime.client().await(entity, read, condition, timeout);
+    }
+
+    /// Reads the current state, as a call would that answers with it. An entity that has stored nothing has that of
+    /// [Entity#init].
+    ///
+    /// @throws EntityException `UNAVAILABLE` after the call timeout; `FAILED` if this build cannot read the state;
+    ///     `REJECTED` if that of an [InMemoryEntity] is not serializable, or has more than 4 MB
+    /// @since 0.5
+    public <S> S state(Entity<?, S> entity) {
+        return awaitState(entity, _ -> true, runtime.settings().callTimeout()).orElseThrow();
+    }
+
+    /// Waits until the [#state] meets a condition, as [#await] does for an answer. It is empty after the timeout.
+    ///
+    /// @since 0.5
+    public <S> Optional<S> awaitState(Entity<?, S> entity, Predicate<? super S> condition, Duration timeout) {
+        return runtime.client().awaitState(entity, condition, timeout);
     }
 
     /// As [#await], without blocking. Cancelling the future ends the reads.
@@ -345,8 +363,8 @@ public final class Pando implements AutoCloseable {
         lifecycle.deferAgain();
     }
 
-    /// Shuts the node down gracefully: delivers its one-way requests, lets running handlers commit, and hands its
-    /// shards over to the other nodes. Idempotent.
+    /// Shuts the node down gracefully: delivers its one-way requests, gives running handlers 4 to 9 seconds to
+    /// commit, and hands its shards over to the other nodes. Idempotent.
     @Override
     public void close() {
         lifecycle.close();

@@ -17,8 +17,6 @@ record Account(String user) implements Entity<Account.Request, Long> {
     /// Only an earlier version sends this message. Keep such a type while the database may still hold one.
     record Charge(String auction, String seller, long cents) implements Request, Ask<Account, Void> {}
 
-    record Get() implements Request, Ask<Account, Long> {}
-
     /// The topic on which this account publishes its balance.
     String topic() {
         return "accounts/" + user;
@@ -43,7 +41,6 @@ record Account(String user) implements Entity<Account.Request, Long> {
                 effects().send(new Auction(charge.auction()), new Auction.Charged(covered));
                 yield Step.reply(charge, covered ? pay(charge.seller(), charge.cents(), balance) : balance);
             }
-            case Get get -> Step.reply(get, balance, balance);
         };
     }
 

@@ -5,6 +5,7 @@ import com.example.auction.Lot.Status;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.Job;
+import dev.pando.RefusedException;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import java.time.Duration;
@@ -25,11 +26,9 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
 
     sealed interface Request {}
 
-    record Open(String seller, String title, Duration duration) implements Request, Ask<Auction, Outcome> {}
+    record Open(String seller, String title, Duration duration) implements Request, Ask<Auction, Lot> {}
 
-    record Bid(String bidder, long cents) implements Request, Ask<Auction, Outcome> {}
-
-    record Get() implements Request, Ask<Auction, Lot> {}
+    record Bid(String bidder, long cents) implements Request, Ask<Auction, Lot> {}
 
     /// The outcome of a [Payment]. An operator settles a payment in doubt by passing it to `callOnce`.
     record Charged(boolean paid) implements Request, Ask<Auction, Void> {}
@@ -41,13 +40,6 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
     record Close() implements Request {}
 
     record Remove() implements Request {}
-
-    /// A refusal is an answer, not an exception: a repeated request then gets the same one.
-    sealed interface Outcome {}
-
-    record Accepted(Lot lot) implements Outcome {}
-
-    record Refused(String reason) implements Outcome {}
 
     /// Runs after the commit, and again after an exception or a crash. The auction handles exactly one outcome.
     record Payment(String buyer, String seller, long cents) implements Job<Request> {
@@ -73,7 +65,6 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
         return switch (request) {
             case Open open -> open(open, lot);
             case Bid bid -> bid(bid, lot);
-            case Get get -> Step.reply(get, lot, lot);
             case Reindex reindex -> {
                 LotTable.write(effects(), lot);
                 yield Step.reply(reindex, lot);
@@ -91,27 +82,27 @@ record Auction(String id) implements Entity<Auction.Request, Lot> {
 
     private Step<Lot> open(Open open, Lot lot) {
         if (lot.status() != Status.ABSENT) {
-            return Step.reply(open, new Refused("Another auction has this id."), lot);
+            throw new RefusedException("Another auction has this id.");
         }
         Instant deadline = effects().now().plus(open.duration());
         effects().setTimer("close", deadline, new Close());
         Lot opened = publish(new Lot(id, open.title(), open.seller(), deadline, Status.OPEN, 0, List.of(), 1));
-        return Step.reply(open, new Accepted(opened), opened);
+        return Step.reply(open, opened, opened);
     }
 
     private Step<Lot> bid(Bid bid, Lot lot) {
         // The timer is late if all instances were down, so check the deadline too.
         if (lot.status() != Status.OPEN || !effects().now().isBefore(lot.deadline())) {
-            return Step.reply(bid, new Refused("This auction is not open."), lot);
+            throw new RefusedException("This auction is not open.");
         }
         if (bid.bidder().equals(lot.seller())) {
-            return Step.reply(bid, new Refused("You cannot bid in your own auction."), lot);
+            throw new RefusedException("You cannot bid in your own auction.");
         }
         if (bid.cents() <= lot.price()) {
-            return Step.reply(bid, new Refused("Bid more than the current price."), lot);
+            throw new RefusedException("Bid more than the current price.");
         }
         Lot raised = publish(lot.with(new Offer(bid.bidder(), bid.cents())));
-        return Step.reply(bid, new Accepted(raised), raised);
+        return Step.reply(bid, raised, raised);
     }
 
     private Lot charge(Lot lot) {

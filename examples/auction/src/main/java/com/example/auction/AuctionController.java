@@ -11,17 +11,16 @@ import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.time.Instant;
-import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /// The page's API. Each POST has an idempotency key, so a browser or a proxy may repeat it on any instance.
+/// The starter answers a `RefusedException` with 409.
 @RestController
 record AuctionController(Pando pando, EventStreams streams, LotTable table) {
 
@@ -43,7 +42,7 @@ record AuctionController(Pando pando, EventStreams streams, LotTable table) {
             @Valid User user,
             @Valid @RequestBody NewAuction form) {
         var open = new Auction.Open(user.name(), form.title(), Duration.ofSeconds(form.seconds()));
-        return accepted(pando.callOnce(key, new Auction(id), open));
+        return pando.callOnce(key, new Auction(id), open);
     }
 
     @PostMapping("/auctions/{id}/bids")
@@ -52,7 +51,7 @@ record AuctionController(Pando pando, EventStreams streams, LotTable table) {
             @PathVariable @Size(max = 40) String id,
             @Valid User user,
             @Valid @RequestBody Amount amount) {
-        return accepted(pando.callOnce(key, new Auction(id), new Auction.Bid(user.name(), amount.cents())));
+        return pando.callOnce(key, new Auction(id), new Auction.Bid(user.name(), amount.cents()));
     }
 
     @PostMapping("/deposits")
@@ -74,17 +73,10 @@ record AuctionController(Pando pando, EventStreams streams, LotTable table) {
         return streams.builder()
                 .snapshot("lots", () -> table.find(filter))
                 .topic("lot", changes)
-                .snapshot("balance", () -> pando.call(account, new Account.Get()))
+                .snapshot("balance", () -> pando.state(account))
                 .topic("balance", pando.topic(account.topic(), Long.class))
                 .presence("visitors", visitors)
                 .track(visitors, user.name(), Instant.now())
                 .open();
-    }
-
-    private static Lot accepted(Auction.Outcome outcome) {
-        return switch (outcome) {
-            case Auction.Accepted(Lot lot) -> lot;
-            case Auction.Refused(String reason) -> throw new ResponseStatusException(HttpStatus.CONFLICT, reason);
-        };
     }
 }

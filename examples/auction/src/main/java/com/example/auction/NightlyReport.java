@@ -18,7 +18,7 @@ record NightlyReport(Pando pando) {
     @ClusterScheduled(name = "nightly-report", cron = "${auction.report-cron}")
     void run(Instant due) {
         LocalDate day = LocalDate.ofInstant(due, ZoneOffset.UTC).minusDays(1);
-        Sales.Total total = pando.call(new Sales(day), new Sales.Get());
+        Sales.Total total = pando.state(new Sales(day));
         log.info("Report of {}: {} lots sold for {} cents on {}", due, total.lots(), total.cents(), day);
     }
 }

@@ -6,15 +6,11 @@ import dev.pando.core.Step;
 import java.time.LocalDate;
 
 /// The sales of one day in UTC.
-record Sales(LocalDate day) implements Entity<Sales.Request, Sales.Total> {
+record Sales(LocalDate day) implements Entity<Sales.Add, Sales.Total> {
 
     record Total(long lots, long cents) {}
 
-    sealed interface Request {}
-
-    record Add(long cents) implements Request, Ask<Sales, Void> {}
-
-    record Get() implements Request, Ask<Sales, Total> {}
+    record Add(long cents) implements Ask<Sales, Void> {}
 
     @Override
     public Total init() {
@@ -22,10 +18,7 @@ record Sales(LocalDate day) implements Entity<Sales.Request, Sales.Total> {
     }
 
     @Override
-    public Step<Total> handle(Request request, Total total) {
-        return switch (request) {
-            case Add add -> Step.reply(add, new Total(total.lots() + 1, total.cents() + add.cents()));
-            case Get get -> Step.reply(get, total, total);
-        };
+    public Step<Total> handle(Add add, Total total) {
+        return Step.reply(add, new Total(total.lots() + 1, total.cents() + add.cents()));
     }
 }

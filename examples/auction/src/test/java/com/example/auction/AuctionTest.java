@@ -1,9 +1,11 @@
 package com.example.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.auction.Lot.Offer;
 import com.example.auction.Lot.Status;
+import dev.pando.RefusedException;
 import dev.pando.entities.testkit.EntityTester;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,15 +25,15 @@ class AuctionTest {
 
     @Test
     void aBidMustExceedThePrice() {
-        assertThat(auction.call(new Auction.Bid("ada", 500))).isInstanceOf(Auction.Accepted.class);
-        assertThat(auction.call(new Auction.Bid("bob", 500))).isInstanceOf(Auction.Refused.class);
+        auction.call(new Auction.Bid("ada", 500));
+        assertThatThrownBy(() -> auction.call(new Auction.Bid("bob", 500))).isInstanceOf(RefusedException.class);
 
         assertThat(auction.state().offers()).containsExactly(new Offer("ada", 500));
     }
 
     @Test
     void theSellerCannotBid() {
-        assertThat(auction.call(new Auction.Bid("sam", 500))).isInstanceOf(Auction.Refused.class);
+        assertThatThrownBy(() -> auction.call(new Auction.Bid("sam", 500))).isInstanceOf(RefusedException.class);
     }
 
     @Test
@@ -39,7 +41,7 @@ class AuctionTest {
         auction.call(new Auction.Bid("ada", 500));
         auction.advance(DURATION);
 
-        assertThat(auction.call(new Auction.Bid("bob", 900))).isInstanceOf(Auction.Refused.class);
+        assertThatThrownBy(() -> auction.call(new Auction.Bid("bob", 900))).isInstanceOf(RefusedException.class);
         assertThat(auction.jobs()).containsExactly(new Auction.Payment("ada", "sam", 500));
     }
 

@@ -33,7 +33,7 @@ class LotTableTest {
         pando.call(new Auction("wool"), new Auction.Bid("ada", 500));
 
         assertThat(table.find(new Filter("0% wö", Lot.Status.OPEN, 1)).lots())
-                .containsExactly(pando.call(new Auction("wool"), new Auction.Get()));
+                .containsExactly(pando.state(new Auction("wool")));
         assertThat(table.find(new Filter("wölle", Lot.Status.SOLD, 1)).lots()).isEmpty();
     }
 

@@ -27,14 +27,14 @@ class PaymentTest {
             cluster.nodes().crash(cluster.nodeOf(clock).orElseThrow());
             cluster.runFor(Duration.ofSeconds(30));
 
-            assertThat(cluster.call(clock, new Auction.Get()).status()).isEqualTo(Status.SOLD);
+            assertThat(cluster.state(clock).status()).isEqualTo(Status.SOLD);
             assertThat(balance(cluster, "ada")).isEqualTo(300);
             assertThat(balance(cluster, "bob")).isEqualTo(100);
             assertThat(balance(cluster, "sam")).isEqualTo(500);
             Sales today = cluster.callOn(
                     cluster.nodeOf(clock).orElseThrow(),
                     pando -> pando.ids(Sales.class).findFirst().orElseThrow());
-            assertThat(cluster.call(today, new Sales.Get())).isEqualTo(new Sales.Total(1, 500));
+            assertThat(cluster.state(today)).isEqualTo(new Sales.Total(1, 500));
         }
     }
 
@@ -60,7 +60,7 @@ class PaymentTest {
             cluster.runFor(Duration.ofSeconds(15));
 
             assertThat(attempts).hasValue(2);
-            assertThat(cluster.call(clock, new Auction.Get()).status()).isEqualTo(Status.SOLD);
+            assertThat(cluster.state(clock).status()).isEqualTo(Status.SOLD);
             assertThat(balance(cluster, "ada")).isEqualTo(1500);
         }
     }
@@ -86,6 +86,6 @@ class PaymentTest {
     }
 
     private static long balance(SimulatedEntities cluster, String user) {
-        return cluster.call(new Account(user), new Account.Get());
+        return cluster.state(new Account(user));
     }
 }

@@ -77,7 +77,7 @@ public final class Resources {
             throw new IllegalStateException(
                     (found.isEmpty() ? "no resource " : "more than one resource ") + type.getName()
                             + " on this node; pass exactly one to Node.start with Resources.of(…), or to"
-                            + " Pando.builder(…).resource(…)");
+                            + " Pando.builder(…).resource(…), or to an EntityTester's withResource(…)");
         }
         return type.cast(found.getFirst());
     }

@@ -387,6 +387,9 @@ public final class Self {
     ///
     /// @throws IllegalStateException when there is none, or more than one of the type
     public static <T> T resource(Class<T> type) {
+        if (orNull() == null && CoreAccess.RESOURCES.isBound()) {
+            return CoreAccess.RESOURCES.get().get(type);
+        }
         if (orNull() == null) {
             throw new IllegalStateException("Self.resource(" + type.getSimpleName() + ".class) works only in a"
                     + " process, handler or action that a node runs. Elsewhere inject it or use node.resources();"

@@ -104,6 +104,7 @@ class MixedEntitiesIT {
                 assertThat(old.process().waitFor(1, TimeUnit.MINUTES)).isTrue();
                 pass(today, "mixed", 2);
                 pass(today, "upgraded", 4);
+                assertRefused(today);
                 holdUpWork(today, new Tally.Work("waiting", false));
 
                 try (LoggedProgram again = startOld(release)) {
@@ -111,6 +112,10 @@ class MixedEntitiesIT {
                     awaitCallsInBothDirections(today, release);
                     pass(today, "upgraded", 4);
                     pass(today, "rolling back", 6);
+                    assertRefused(today);
+                    assertThat(Tally.RING)
+                            .noneMatch(tally -> today.call(tally, new Tally.RepeatRefused()))
+                            .allMatch(tally -> today.state(tally) == 6);
                     Waits.until(
                             "the release takes over waiting actions",
                             () -> !mails(database, "waiting").isEmpty());
@@ -197,6 +202,13 @@ class MixedEntitiesIT {
             assertThat(pando.callOnce(key, tally, new Tally.Pass())).isEqualTo(Tally.REPORT);
         }
         awaitSums(pando, sum);
+    }
+
+    private static void assertRefused(Pando pando) {
+        for (Tally tally : Tally.RING) {
+            assertThatThrownBy(() -> pando.callOnce("refused", tally, new Tally.Refuse()))
+                    .isInstanceOf(RefusedException.class);
+        }
     }
 
     private static void awaitSums(Pando pando, long sum) {

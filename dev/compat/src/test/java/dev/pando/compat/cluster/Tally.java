@@ -55,6 +55,19 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
         }
     }
 
+    /// Only today's build can handle it.
+    record Refuse() implements Request, Ask<Tally, Void> {}
+
+    /// Repeats the [Refuse] of the next entity from the node of this one, and answers whether that has succeeded.
+    record RepeatRefused() implements Request, Ask<Tally, Boolean> {}
+
+    /// A JVM of a release never loads this class.
+    private static final class Refusal {
+        static RuntimeException create() {
+            return new RefusedException("no");
+        }
+    }
+
     record Sum() implements Request, Ask<Tally, Long> {}
 
     record Where() implements Request, Ask<Tally, Build> {}
@@ -84,11 +97,22 @@ record Tally(int number) implements Entity<Tally.Request, Long> {
                 yield Step.reply(work, sum);
             }
             case Count count -> Step.reply(count, sum + 1);
+            case Refuse _ -> throw Refusal.create();
+            case RepeatRefused question -> Step.reply(question, next.acceptsRefused(), sum);
             case Sum question -> Step.reply(question, sum, sum);
             case Where question -> Step.reply(question, here, sum);
             case WhereIsNext question ->
                 Step.reply(question, List.of(here, Pando.current().call(next, new Where())), sum);
         };
+    }
+
+    private boolean acceptsRefused() {
+        try {
+            Pando.current().callOnce("refused", this, new Refuse());
+            return true;
+        } catch (RuntimeException _) {
+            return false;
+        }
     }
 
     static Pando start(Pando.Builder builder, Build build, String url, Semaphore gate) {

@@ -2,6 +2,7 @@ package dev.pando.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.wire.Codec;
 import java.util.List;
@@ -24,6 +25,9 @@ public final class CoreAccess {
         /// The serialized name of the value's type; empty if that is not a record or an enum, or is cut off.
         Optional<String> typeName(byte[] stored);
     }
+
+    /// The resources that [Self#resource] provides on a thread that is no process.
+    public static final ScopedValue<Resources> RESOURCES = ScopedValue.newInstance();
 
     private static volatile @Nullable ValueDescriber valueDescriber;
     private static volatile @Nullable Supplier<List<Object>> unreceived;

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// nothing. Its exception reaches the test unwrapped, unless it is a checked one. Timers fire in [#advance], and
 /// `afterCommit` code runs at once. Messages, publications, actions, jobs and writes are only recorded.
 ///
-/// There is no node, so use [SimulatedEntities] or [InMemoryPando] for a handler that needs `Pando.current()` or
-/// `Self.resource`. Not thread-safe.
+/// There is no node, so use [SimulatedEntities] or [InMemoryPando] for a handler that needs `Pando.current()`.
+/// Not thread-safe.
 ///
 /// @param <E> the entity
 /// @param <M> its requests
@@ -73,6 +73,14 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
     /// @throws IllegalArgumentException if it would be invalid for [Pando#builder]
     public static <E extends Entity<M, S>, M, S> EntityTester<E, M, S> of(E entity, ValueCodec<?>... codecs) {
         return new EntityTester<>(requireNonNull(entity, "entity"), List.of(codecs));
+    }
+
+    /// Offers a service, such as a mock, to `Self.resource` in the handler, in `init` and in `afterCommit` code.
+    ///
+    /// @since 0.5
+    public EntityTester<E, M, S> withResource(Object resource) {
+        entity.addResource(requireNonNull(resource, "resource"));
+        return this;
     }
 
     /// Replaces the stored state.
@@ -153,7 +161,7 @@ public final class EntityTester<E extends Entity<M, S>, M, S> {
             switch (next) {
                 case Changeset.Publication published ->
                     publications.add(new Publication(published.topic(), published.message()));
-                case Changeset.Code(Runnable code) -> code.run();
+                case Changeset.Code(Runnable code) -> entity.run(code);
             }
         }
         return entity.answerOf(request, changes);

@@ -211,6 +211,13 @@ public final class SimulatedEntities implements AutoCloseable {
         return callOn(anyNode(), pando -> pando.call(entity, request));
     }
 
+    /// Runs [Pando#state] on a living node that the seed chooses.
+    ///
+    /// @since 0.5
+    public <S> S state(Entity<?, S> entity) {
+        return callOn(anyNode(), pando -> pando.state(entity));
+    }
+
     /// Runs code in a process of a node, and lets time pass until it has returned. Its exceptions are rethrown
     /// here. The code must not wait for a future, because that would block the simulation.
     ///

@@ -49,7 +49,7 @@ final class EntityTesterTest {
         assertThatThrownBy(() -> faulty.call(new Faulty.Do("change in place"))).hasMessageContaining("Change a copy");
         assertThatThrownBy(() -> faulty.call(new Faulty.Do("lambda as action")))
                 .hasMessageStartingWith("a lambda or anonymous class in");
-        assertThatThrownBy(() -> faulty.call(new Faulty.Do("resource"))).hasMessageContaining("simulated node");
+        assertThatThrownBy(() -> faulty.call(new Faulty.Do("resource"))).hasMessageContaining("withResource");
     }
 
     @Test

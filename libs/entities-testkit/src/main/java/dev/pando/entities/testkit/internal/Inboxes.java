@@ -103,6 +103,12 @@ final class Inboxes {
                     put(new Entry(entry.entity(), entry.item(), postponed.until(), entry.error(), null));
                 }
             }
+            case Settlement.SetAside(long number, String sender, int attempts, String error) -> {
+                Item item = entry.item();
+                remove(number);
+                add(entry.entity(), item.type(), sender, item.due(), item.payload(), item.trace());
+                settle(new Settlement.Failed(lastNumber, attempts, Optional.empty(), error), now);
+            }
             case Settlement.Failed failed -> {
                 Item item = entry.item().withAttempts(failed.attempts());
                 Dead dead = failed.retryAt().isEmpty() ? new Dead(entry.entity(), item, now, failed.error(), "") : null;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.DeadLetter;
 import dev.pando.EntityException;
+import dev.pando.RefusedException;
 import dev.pando.core.Node;
 import java.util.EnumMap;
 import java.util.Map;
@@ -91,6 +92,9 @@ public final class Counters {
             R answer = call.get();
             ended(entity, kind, request, start, null);
             return answer;
+        } catch (RefusedException e) {
+            ended(entity, kind, request, start, null);
+            throw e;
         } catch (EntityException e) {
             ended(entity, kind, request, start, e.reason());
             throw e;

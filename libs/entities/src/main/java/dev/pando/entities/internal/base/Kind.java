@@ -3,6 +3,7 @@ package dev.pando.entities.internal.base;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.InMemoryEntity;
+import dev.pando.core.Protocols;
 import dev.pando.core.wire.StateFormat;
 import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.WireName;
@@ -86,6 +87,11 @@ public final class Kind {
         }
         addNested(type, types);
         return types;
+    }
+
+    /// The types of the state. Those of an in-memory entity need to be serializable only once a caller reads it.
+    public Protocols stateProtocols() {
+        return Protocols.of(TypeArguments.classesOf(type, Entity.class, 1).toArray(Class<?>[]::new));
     }
 
     private void addNested(Class<?> outer, List<Class<?>> types) {

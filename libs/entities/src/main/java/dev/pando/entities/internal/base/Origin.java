@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.base;
 
+import dev.pando.RefusedException;
 import dev.pando.core.spi.TraceContext;
 import dev.pando.core.spi.Tracing;
 import dev.pando.sql.internal.entities.Item;
@@ -45,11 +46,25 @@ public record Origin(Way way, String trace, long item) {
             return marked(entity, context, code);
         }
         List<T> result = new ArrayList<>(1);
-        Tracing.Work<Exception> work = () -> result.add(marked(entity, Optional.ofNullable(Tracing.here()), code));
+        List<RefusedException> refusal = new ArrayList<>(0);
+        Tracing.Work<Exception> work = () -> {
+            try {
+                result.add(marked(entity, Optional.ofNullable(Tracing.here()), code));
+            } catch (RefusedException e) {
+                if (isStored()) {
+                    throw e;
+                }
+                // It is no error of the span.
+                refusal.add(e);
+            }
+        };
         if (way == Way.TIMER) {
             context.get().handleLinked(owner, request, work);
         } else {
             context.get().handle(owner, request, way == Way.CALL, work);
+        }
+        if (!refusal.isEmpty()) {
+            throw refusal.getFirst();
         }
         return result.getFirst();
     }

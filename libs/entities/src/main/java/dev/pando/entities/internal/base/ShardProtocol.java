@@ -52,6 +52,12 @@ public sealed interface ShardProtocol {
             return holdNanos > 0;
         }
 
+        /// Whether it is a read without a request. The answer is the serialized state: [Value#NONE] if there is none,
+        /// and [Value#OMITTED] if it is too large. Release 0.4 answers with a [Failure] that is no rejection.
+        public boolean readsState() {
+            return isAwaited() && requests.getFirst().length == 0;
+        }
+
         public Invoke with(Key otherKey, long otherTimeoutNanos) {
             return new Invoke(
                     otherKey,

@@ -17,6 +17,7 @@ import dev.pando.core.wire.WireException;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Payloads;
+import dev.pando.entities.internal.base.Refusals;
 import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.ShardProtocol.ErasureStep;
 import dev.pando.entities.internal.base.ShardProtocol.Mode;
@@ -77,6 +78,7 @@ public final class Client {
         }
     }
 
+    private final Router router;
     private final Environment environment;
     private final ShardGroups groups;
     private final Node node;
@@ -93,6 +95,7 @@ public final class Client {
     private volatile boolean deferred;
 
     public Client(Router router) {
+        this.router = router;
         this.environment = router.environment();
         this.groups = router.groups();
         this.node = environment.node();
@@ -188,7 +191,15 @@ public final class Client {
 
     public <R> Optional<R> await(
             Entity<?, ?> entity, Ask<?, R> read, Predicate<? super R> condition, Duration timeout) {
-        Await<R> await = prepareAwait(entity, read, condition);
+        return run(prepareAwait(entity, read, condition), timeout);
+    }
+
+    public <S> Optional<S> awaitState(Entity<?, S> entity, Predicate<? super S> condition, Duration timeout) {
+        Request request = prepare(entity, Mode.CALL, null, Optional.empty());
+        return run(newAwait(request, new StateAnswers<>(router, entity, request.address())::read, condition), timeout);
+    }
+
+    private <R> Optional<R> run(Await<R> await, Duration timeout) {
         requireUnlocked(await.request());
         return await.run(Settings.positive("timeout", timeout), () -> requireOpen(await.request()));
     }
@@ -221,15 +232,14 @@ public final class Client {
                             + ", which has no answer. Use a request that reads the state",
                     null);
         }
+        return newAwait(request, bytes -> answer(request, read, bytes), condition);
+    }
+
+    private <R> Await<R> newAwait(Request request, Function<byte[], R> reader, Predicate<? super R> condition) {
         List<String> callers = CallChain.waitingFor(request.address().region());
         requireNoDeadlock(request, callers);
         return new Await<>(
-                environment,
-                routeOf(request),
-                request,
-                callers,
-                value -> answer(request, read, value),
-                requireNonNull(condition, "condition"));
+                environment, routeOf(request), request, callers, reader, requireNonNull(condition, "condition"));
     }
 
     /// @param ifClosed the reason of the failure if the node closes first
@@ -393,6 +403,9 @@ public final class Client {
     private <R> R answer(Request request, Ask<?, R> ask, byte[] value) {
         var entity = (Entity<?, ?>) request.subject();
         byte[] answer = requireKept(request, value);
+        Refusals.read(node, answer).ifPresent(refusal -> {
+            throw refusal;
+        });
         if (!Payloads.hasAnswer(ask)) {
             return null;
         }

@@ -209,6 +209,10 @@ final class Route {
                 case Value value -> {
                     return new Versioned(value, 0);
                 }
+                case Failure failure
+                when invoke.readsState() && !failure.rejected() -> {
+                    return new Versioned(Value.OMITTED, 0);
+                }
                 case Failure failure -> throw failed(failure);
                 case Forgotten(long lowestAccepted) -> numbers.skipTo(lowestAccepted);
                 case Unavailable unavailable -> backOff(request, unavailable.cause(), false, attempts, deadline);

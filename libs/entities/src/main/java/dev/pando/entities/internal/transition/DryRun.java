@@ -1,9 +1,12 @@
 package dev.pando.entities.internal.transition;
 
 import dev.pando.Entity;
+import dev.pando.RefusedException;
 import dev.pando.core.Call;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
+import dev.pando.core.Resources;
+import dev.pando.core.internal.CoreAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.schema.Naming;
 import dev.pando.core.wire.ValueCodec;
@@ -11,6 +14,7 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Payloads;
+import dev.pando.entities.internal.base.Refusals;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,6 +31,7 @@ public final class DryRun implements Transition.Destinations {
     private final Kind kind;
     private final StateReader reader;
     private @Nullable Object stored;
+    private Resources resources = Resources.none();
 
     @SuppressWarnings("unchecked") // requests are checked against the kind
     public DryRun(Entity<?, ?> entity, List<ValueCodec<?>> codecs) {
@@ -49,6 +54,15 @@ public final class DryRun implements Transition.Destinations {
     public Object state() {
         return unchecked(
                 () -> StoredState.of(node, reader, kind, entity, stored).value());
+    }
+
+    public void addResource(Object resource) {
+        resources = resources.and(resource);
+    }
+
+    /// Runs the user's code with the resources.
+    public void run(Runnable code) {
+        ScopedValue.where(CoreAccess.RESOURCES, resources).run(code);
     }
 
     public boolean exists() {
@@ -105,7 +119,11 @@ public final class DryRun implements Transition.Destinations {
 
     private <T extends @Nullable Object> T unchecked(Callable<T> code) {
         try {
-            return code.call();
+            return ScopedValue.where(CoreAccess.RESOURCES, resources).call(code::call);
+        } catch (RefusedException e) {
+            // A node would fail the request for a value that is not serializable.
+            var _ = Refusals.write(node, e);
+            throw e;
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /*
  * Problem.   An attempt that ends the JVM, or whose commit never succeeds, cannot record its own failure. Its item
@@ -41,6 +42,9 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     /// Health reports a failure for this long after the next attempt was due.
     private static final Duration REPORT_LIFETIME = Duration.ofMinutes(1);
 
+    /// Follows the sender of a message that is set aside. No escaped id contains it.
+    private static final String SET_ASIDE = " %message ";
+
     private static final String UNFINISHED = "its attempts did not finish: the JVM has ended, or the commit has failed";
 
     public Attempts(Environment environment, String region, Quarantine quarantine) {
@@ -63,9 +67,10 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     /// Logs a failed attempt, and decides whether another one follows.
     Settlement.Failed failed(Key entity, Item item, Fault fault) {
         int attempts = item.attempts() + 1;
-        // A retry would hang the entity again, or meet the retired type again.
+        // A retry would hang the entity again, meet the retired type again, or be refused again.
         if (fault.wasEnded()
                 || fault.isRetired()
+                || fault.isRefusal()
                 || attempts >= environment.settings().attempts()) {
             return dead(entity, item, attempts, fault);
         }
@@ -87,15 +92,30 @@ public record Attempts(Environment environment, String region, Quarantine quaran
         ended(entity, item);
         long number = DeadLetterNumbers.base(region) + item.number();
         try (var _ = LogContext.of(entity, item.trace())) {
-            log.error(
-                    "{} of {} has failed {} times, and is now the dead letter {}",
-                    describe(item),
-                    entity,
-                    attempts,
-                    number,
-                    fault.cause());
+            log.atLevel(fault.isRefusal() ? Level.WARN : Level.ERROR)
+                    .setCause(fault.cause())
+                    .log(
+                            "{} of {} has failed {} times, and is now the dead letter {}",
+                            describe(item),
+                            entity,
+                            attempts,
+                            number);
         }
         return new Settlement.Failed(item.number(), attempts, Optional.empty(), fault.text());
+    }
+
+    /// Makes a message a dead letter at once, and lets the later ones of its sender pass.
+    Settlement setAside(Key entity, Item message, Fault fault) {
+        if (message.name().contains(SET_ASIDE)) {
+            return dead(entity, message, message.attempts() + 1, fault);
+        }
+        count(message);
+        ended(entity, message);
+        try (var _ = LogContext.of(entity, message.trace())) {
+            log.warn("{} of {} is now a dead letter: {}", describe(message), entity, fault.text());
+        }
+        return new Settlement.SetAside(
+                message.number(), message.name() + SET_ASIDE + message.number(), message.attempts() + 1, fault.text());
     }
 
     Settlement succeeded(Key entity, Item item) {

@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.turn;
 
+import dev.pando.RefusedException;
 import dev.pando.core.ExitReason;
 import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.upgrade.RetiredException;
@@ -29,6 +30,10 @@ public record Fault(String text, String stack, Throwable cause, boolean wasEnded
 
     boolean isRetired() {
         return cause instanceof RetiredException;
+    }
+
+    boolean isRefusal() {
+        return cause instanceof RefusedException;
     }
 
     Fault asEnded() {

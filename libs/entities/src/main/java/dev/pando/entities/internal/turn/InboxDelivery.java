@@ -6,7 +6,6 @@ import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.upgrade.Handover;
 import dev.pando.entities.internal.upgrade.UnreadableException;
-import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
@@ -25,9 +24,6 @@ final class InboxDelivery {
 
     /// An older message may be a retried dead letter. The poller would be slow to find those that it has held back.
     private static final Duration OLD_MESSAGE_AGE = Duration.ofSeconds(5);
-
-    /// The escaped name of a user's kind never begins like this.
-    private static final String RETIRED_SENDER = "%retired ";
 
     private enum Next {
         CONTINUE,
@@ -131,20 +127,14 @@ final class InboxDelivery {
             }
         });
         if (fault.isEmpty()) {
-            if (item.type() == Item.Type.MESSAGE
-                    && item.due().isBefore(environment.now().minus(OLD_MESSAGE_AGE))) {
-                turn.leaveItems();
-            }
-            // The store withholds the messages behind one that has failed before.
-            return item.type() == Item.Type.MESSAGE && item.attempts() > 0 ? Next.RELOAD : Next.CONTINUE;
+            return item.type() == Item.Type.MESSAGE ? afterRemoving(item) : Next.CONTINUE;
         }
         if (fault.get().unreadable().isPresent()) {
             return postpone(item, fault.get().unreadable().get(), isCounted);
         }
-        if (fault.get().isRetired()
-                && item.type() == Item.Type.MESSAGE
-                && !item.name().startsWith(RETIRED_SENDER)) {
-            return setAside(item);
+        if ((fault.get().isRetired() || fault.get().isRefusal()) && item.type() == Item.Type.MESSAGE) {
+            entity.pending().settled.add(attempts.setAside(activation.key, item, fault.get()));
+            return afterRemoving(item);
         }
         Settlement.Failed failed = attempts.failed(activation.key, item, fault.get());
         entity.pending().settled.add(failed);
@@ -157,14 +147,12 @@ final class InboxDelivery {
         return Next.CONTINUE;
     }
 
-    /// Gives a retired message a sender of its own, so that its dead letter holds no other message back.
-    private Next setAside(Item message) {
-        String sender = RETIRED_SENDER + message.number() + " of " + message.name();
-        entity.pending().settled.add(attempts.succeeded(activation.key, message));
-        entity.pending()
-                .messages
-                .add(new Changes.Message(activation.key, Optional.of(sender), message.payload(), message.trace()));
-        return Next.RELOAD;
+    private Next afterRemoving(Item message) {
+        if (message.due().isBefore(environment.now().minus(OLD_MESSAGE_AGE))) {
+            turn.leaveItems();
+        }
+        // The store withholds the messages behind one that has failed before.
+        return message.attempts() > 0 ? Next.RELOAD : Next.CONTINUE;
     }
 
     /// Leaves an item to another build, without spending an attempt. If that build is about to get the shard, the

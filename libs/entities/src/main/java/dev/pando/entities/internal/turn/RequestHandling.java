@@ -2,8 +2,13 @@ package dev.pando.entities.internal.turn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pando.RefusedException;
+import dev.pando.core.Node;
+import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
+import dev.pando.entities.internal.base.Payloads;
+import dev.pando.entities.internal.base.Refusals;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
 import dev.pando.entities.internal.base.ShardProtocol.ErasureStep;
 import dev.pando.entities.internal.base.ShardProtocol.Failure;
@@ -15,6 +20,7 @@ import dev.pando.entities.internal.base.ShardProtocol.RequestId;
 import dev.pando.entities.internal.base.ShardProtocol.Unavailable;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.base.ShardProtocol.Versioned;
+import dev.pando.entities.internal.base.StoredText;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.turn.RequestQueue.Request;
 import dev.pando.entities.internal.upgrade.UnreadableException;
@@ -26,6 +32,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,21 +128,51 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
     /// Runs the read of an `await`, which needs no record because it changes nothing.
     private Answer read(Part part) {
         Activation activation = turn.activation;
-        Handler handler = entity.handler(part.payload(), part.origin());
-        UserProcess.Ending<Handler.Handled> ending =
-                entity.evaluate(handler, part.invoke().callers());
+        Answer answer = part.invoke().readsState() ? readState() : evaluate(part);
         activation.startVersions(turn.environment.random());
         // A state that was committed during the wait is current enough.
         entity.pending().needsCurrentState |=
                 !activation.descendsFrom(part.invoke().seenVersion());
-        return switch (ending) {
+        return answer instanceof Value value ? new Versioned(value, activation.version()) : answer;
+    }
+
+    /// See [Invoke#readsState].
+    private Answer readState() {
+        Object state = entity.storedState();
+        Kind kind = turn.activation.kind;
+        if (state == null) {
+            return Value.NONE;
+        }
+        if (!kind.inMemory) {
+            byte[] bytes = (byte[]) state;
+            return bytes.length > Payloads.BYTES_MAX ? Value.OMITTED : new Value(bytes);
+        }
+        Node node = turn.environment.node();
+        return serialize("its state", true, () -> {
+            node.addProtocols(kind.stateProtocols());
+            return new Value(Payloads.write(node, state));
+        });
+    }
+
+    /// The accessors of a value are the user's code.
+    private Outcome serialize(String subject, boolean rejects, Callable<Value> code) {
+        return switch (entity.watchdog().run(code, subject, List.of())) {
+            case UserProcess.Returned<Value>(Value value) -> value;
+            case UserProcess.Threw<Value>(Fault fault) ->
+                new Failure(rejects, turn.key + " cannot send " + subject + ": " + fault.text(), fault.stack());
+        };
+    }
+
+    private Answer evaluate(Part part) {
+        Handler handler = entity.handler(part.payload(), part.origin());
+        return switch (entity.evaluate(handler, part.invoke().callers())) {
             case UserProcess.Threw<Handler.Handled>(Fault fault) ->
                 fault.unreadable()
-                        .<Answer>map(cause -> refusal(part, cause))
+                        .<Answer>map(cause -> unavailable(part, cause))
                         .orElseGet(() -> failure(part, handler, fault));
             case UserProcess.Returned<Handler.Handled>(Handler.Handled handled) ->
                 onlyReads(handled.changes())
-                        ? new Versioned(handled.changes().answer(), activation.version())
+                        ? handled.changes().answer()
                         : new Failure(
                                 true,
                                 turn.key + " cannot be awaited with " + handler.requestName()
@@ -171,19 +208,40 @@ record RequestHandling(FencedTurn turn, WorkingCopy entity, IdempotentAnswers id
             entity.pending().needsCurrentState = true;
             Optional<UnreadableException> unreadable = fault.get().unreadable();
             if (unreadable.isPresent()) {
-                entity.pending().afterCommit.add(() -> turn.reply(part.request(), refusal(part, unreadable.get())));
+                entity.pending().afterCommit.add(() -> turn.reply(part.request(), unavailable(part, unreadable.get())));
                 return false;
             }
-            finish(part, failure(part, handler, fault.get()), false);
+            Outcome outcome = failure(part, handler, fault.get());
+            if (fault.get().isRefusal() && outcome instanceof Value refusal) {
+                idempotent.add(part.invoke(), refusal, entity.pending());
+            }
+            finish(part, outcome, false);
         }
         return true;
     }
 
-    private static Unavailable refusal(Part part, UnreadableException cause) {
+    private static Unavailable unavailable(Part part, UnreadableException cause) {
         return new Unavailable(cause.getMessage(), part.index() > 0, cause.needsDeploy() && !part.isOneWay());
     }
 
+    private Outcome refusal(Part part, Handler handler, RefusedException refusal) {
+        if (!part.isOneWay()) {
+            return serialize("its refusal", false, () -> Refusals.write(turn.environment.node(), refusal));
+        }
+        try (var _ = LogContext.of(turn.key, handler.origin().trace())) {
+            log.warn(
+                    "{} has refused the one-way request {}: {}",
+                    handler.entityName(),
+                    handler.requestName(),
+                    StoredText.error(String.valueOf(refusal.getMessage())));
+        }
+        return Value.NONE;
+    }
+
     private Outcome failure(Part part, Handler handler, Fault fault) {
+        if (fault.cause() instanceof RefusedException refusal) {
+            return refusal(part, handler, refusal);
+        }
         if (part.isOneWay()) {
             try (var _ = LogContext.of(turn.key, handler.origin().trace())) {
                 log.error(

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +86,12 @@ final class WorkingCopy {
 
     Watchdog watchdog() {
         return watchdog;
+    }
+
+    /// The bytes of a durable state, or an in-memory one itself.
+    @Nullable
+    Object storedState() {
+        return progress.state;
     }
 
     boolean exists() {
@@ -159,7 +166,7 @@ final class WorkingCopy {
                             way,
                             handlerStartNanos,
                             end,
-                            failure.isPresent());
+                            failure.filter(fault -> !fault.isRefusal()).isPresent());
         }
         return failure;
     }

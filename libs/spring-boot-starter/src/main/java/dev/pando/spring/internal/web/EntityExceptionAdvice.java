@@ -3,6 +3,7 @@ package dev.pando.spring.internal.web;
 import dev.pando.EntityException;
 import dev.pando.EntityException.Reason;
 import dev.pando.Pando;
+import dev.pando.RefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +60,12 @@ final class EntityExceptionAdvice {
             answer.header(HttpHeaders.RETRY_AFTER, RETRY_AFTER_SECONDS);
         }
         return answer.body(problem);
+    }
+
+    /// The application has written this message for its clients.
+    @ExceptionHandler
+    ProblemDetail answer(RefusedException refusal) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, refusal.getMessage());
     }
 
     private static ProblemDetail problem(Reason reason) {

@@ -20,4 +20,7 @@ public sealed interface Settlement {
     /// @param retryAt empty to make the item a dead letter
     /// @param error at most 1,000 characters, without control characters
     record Failed(long number, int attempts, Optional<Instant> retryAt, String error) implements Settlement {}
+
+    /// Replaces a message by a dead letter with a new number and a sender of its own, which holds no message back.
+    record SetAside(long number, String sender, int attempts, String error) implements Settlement {}
 }

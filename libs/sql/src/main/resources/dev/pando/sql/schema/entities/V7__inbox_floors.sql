@@ -1,4 +1,5 @@
--- Functions that read an inbox from its floor on, see the class InboxFloors. No stored data changes.
+-- Functions that read an inbox from its floor on (see the class InboxFloors), and that set a message aside. No stored
+-- data changes.
 
 -- The lowest number that an available message of this entity can have.
 create or replace function pando_entity_floor(in_owner bytea, mark_owner bytea[], mark_nr bigint[])
@@ -108,5 +109,26 @@ begin
                 select i.* from pando_entity_item i
                 where i.owner = p.owner and i.status between 1 /* waiting */ and 3 /* dead */) i
             limit in_items_max) i;
+end
+$$;
+
+-- The same transaction then deletes the original.
+create or replace function pando_entity_copy_as_dead(
+    in_cluster integer, in_now bigint, dead_guard integer[], dead_nr bigint[], dead_name text[], dead_digest bytea[],
+    dead_attempts integer[], dead_error bytea[]
+) returns setof pando_entity_result language plpgsql set lock_timeout = '20ms'
+as $$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+begin
+    insert into pando_entity_item
+        (name, name_digest, attempts, error, dead_since, status,
+        due_at, cluster, shard, type, kind, id, owner, payload, trace)
+    select d.name, d.digest, d.attempts, d.error, in_now, 3 /* dead */,
+        i.due_at, i.cluster, i.shard, i.type, i.kind, i.id, i.owner, i.payload, i.trace
+    from unnest(dead_guard, dead_nr, dead_name, dead_digest, dead_attempts, dead_error)
+            d (guard, nr, name, digest, attempts, error),
+        lateral (select * from pando_entity_item i where i.nr = d.nr limit 1) i
+    where i.cluster = in_cluster and not fenced[d.guard];
 end
 $$;

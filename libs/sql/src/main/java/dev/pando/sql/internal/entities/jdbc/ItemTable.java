@@ -53,6 +53,8 @@ record ItemTable(Statements sql, int cluster) {
             and b.type = {MESSAGE} and b.status > {READY} limit 1
         """;
 
+    private static final String DELETE = "delete from pando_entity_item where nr = ? and cluster + 0 = ?";
+
     private static final String READY_ITEMS = available("i.status = {READY}");
     private static final String DUE_ITEMS = available("i.status = {WAITING} and i.wake_at <= ?");
 
@@ -176,10 +178,10 @@ record ItemTable(Statements sql, int cluster) {
                 sender);
     }
 
-    void settle(Settlement settlement, long now) throws SQLException {
+    void settle(Key entity, Settlement settlement, long now) throws SQLException {
         var _ = switch (settlement) {
-            case Settlement.Done(long number) ->
-                delete("delete from pando_entity_item where nr = ? and cluster + 0 = ?", number);
+            case Settlement.Done(long number) -> delete(DELETE, number);
+            case Settlement.SetAside aside -> setAside(entity, aside, now);
             case Settlement.Postponed(long number, int attempts, var until) ->
                 sql.update("""
                     update pando_entity_item set status = {WAITING}, wake_at = ?
@@ -199,6 +201,27 @@ record ItemTable(Statements sql, int cluster) {
                     where nr = ? and cluster + 0 = ?
                     """, now, attempts, error.getBytes(UTF_8), number, cluster);
         };
+    }
+
+    private int setAside(Key entity, Settlement.SetAside aside, long now) throws SQLException {
+        String copy = """
+            insert into pando_entity_item
+                (name, name_digest, attempts, error, dead_since, status,
+                due_at, cluster, shard, type, kind, id, owner, payload, trace)
+            select ?, ?, ?, ?, ?, {DEAD}, due_at, cluster, shard, type, kind, id, owner, payload, trace
+            from pando_entity_item where nr = ? and cluster + 0 = ?
+            """;
+        byte[] digest = Columns.nameDigest(Columns.owner(cluster, entity), Item.Type.MESSAGE, aside.sender());
+        var _ = sql.update(
+                copy,
+                aside.sender(),
+                digest,
+                aside.attempts(),
+                aside.error().getBytes(UTF_8),
+                now,
+                aside.number(),
+                cluster);
+        return delete(DELETE, aside.number());
     }
 
     int retryDeadLetters(List<Long> numbers) throws SQLException {

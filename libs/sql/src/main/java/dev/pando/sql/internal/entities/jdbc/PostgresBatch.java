@@ -90,6 +90,8 @@ final class PostgresBatch {
     private final ArrayArguments done = new ArrayArguments("done", "guard int4", "nr int8");
     private final ArrayArguments delays =
             new ArrayArguments("delay", "guard int4", "nr int8", "attempts int4", "until int8", "error bytea");
+    private final ArrayArguments deadCopies = new ArrayArguments(
+            "dead", "guard int4", "nr int8", "name text", "digest bytea", "attempts int4", "error bytea");
     private final ArrayArguments cancelAll = new ArrayArguments("cancel_all", "guard int4", "owner bytea");
     private final ArrayArguments cancels = new ArrayArguments("cancel", "guard int4", "digest bytea");
     private final ArrayArguments items = new ArrayArguments(
@@ -253,7 +255,7 @@ final class PostgresBatch {
 
     private void commit(int guard, Key key, Changes changes) {
         changes.row().ifPresent(row -> rows.add(guard, key.kind(), key.id(), row.state(), row.header()));
-        changes.settled().forEach(settlement -> settle(guard, settlement));
+        changes.settled().forEach(settlement -> settle(guard, key, settlement));
         if (changes.cancelsAllTimers()) {
             cancelAll.add(guard, Columns.owner(cluster, key));
         }
@@ -289,9 +291,14 @@ final class PostgresBatch {
         }
     }
 
-    private void settle(int guard, Settlement settlement) {
+    private void settle(int guard, Key key, Settlement settlement) {
         switch (settlement) {
             case Settlement.Done(long number) -> done.add(guard, number);
+            case Settlement.SetAside(long number, String sender, int attempts, String error) -> {
+                byte[] digest = Columns.nameDigest(Columns.owner(cluster, key), Item.Type.MESSAGE, sender);
+                deadCopies.add(guard, number, sender, digest, attempts, error.getBytes(UTF_8));
+                done.add(guard, number);
+            }
             case Settlement.Postponed(long number, int attempts, var until) ->
                 delays.add(guard, number, attempts, Columns.micros(until), null);
             case Settlement.Failed(long number, int attempts, var retryAt, String error) ->
@@ -353,6 +360,7 @@ final class PostgresBatch {
 
         calls.addIfUsed("pando_entity_fence", List.of(cluster), writeGuards.arguments);
         calls.addIfUsed("pando_entity_write_rows", List.of(cluster, now), rows);
+        calls.addIfUsed("pando_entity_copy_as_dead", List.of(cluster, now), deadCopies);
         calls.addIfUsed("pando_entity_write_outcomes", List.of(cluster, now, ITEMS_MAX), done, delays);
         calls.addIfUsed("pando_entity_write_cancellations", List.of(), cancelAll, cancels);
         calls.addIfUsed("pando_entity_add_items", List.of(cluster), items);

@@ -134,7 +134,7 @@ final class SerialBatch {
             entities.write(key, changes.row().get(), now);
         }
         for (Settlement settlement : changes.settled()) {
-            items.settle(settlement, now);
+            items.settle(key, settlement, now);
         }
         if (changes.cancelsAllTimers()) {
             items.cancelAllTimers(key);

@@ -1,0 +1,78 @@
+package dev.pando.entities.internal.client;
+
+import dev.pando.Entity;
+import dev.pando.EntityException;
+import dev.pando.EntityException.Reason;
+import dev.pando.core.Node;
+import dev.pando.core.internal.CoreAccess;
+import dev.pando.entities.internal.base.Address;
+import dev.pando.entities.internal.base.Kind;
+import dev.pando.entities.internal.base.ShardProtocol.Value;
+import dev.pando.entities.internal.region.Router;
+import dev.pando.entities.internal.region.StoreQuery;
+import dev.pando.sql.internal.entities.Key;
+import java.util.Optional;
+
+/// Deserializes the state with which a holder answers. If the holder has omitted it, this reads the database, which
+/// has each confirmed change.
+record StateAnswers<S>(Router router, Entity<?, S> entity, Address address) {
+
+    @SuppressWarnings("unchecked") // the format checks the state's class
+    S read(byte[] answer) {
+        Node node = router.environment().node();
+        Kind kind = router.environment().kinds().of(entity.getClass());
+        byte[] state = new Value(answer).isOmitted() ? load(kind) : answer;
+        try {
+            if (kind.inMemory) {
+                node.addProtocols(kind.stateProtocols());
+            }
+            return (S) router.groups()
+                    .readerFor(address.region())
+                    .state(kind, entity, kind.newFormat(), state.length == 0 ? initial(node) : state);
+        } catch (Exception e) {
+            throw new EntityException(
+                    Reason.FAILED, "the state of " + entity + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    /// `init` may use the node's resources, and the caller need not be a process.
+    private byte[] initial(Node node) throws Exception {
+        return node.encode(
+                ScopedValue.where(CoreAccess.RESOURCES, node.resources()).call(entity::init));
+    }
+
+    /// Uses the listing of states, which the gateways of release 0.4 answer too.
+    private byte[] load(Kind kind) {
+        if (kind.inMemory) {
+            throw unavailable("its node runs an earlier release of Pando. Finish the upgrade, or call the entity");
+        }
+        String id = address.key().id();
+        StoreQuery.Result result = router.query(address.region(), new StoreQuery.States(kind.name, justBefore(id), 1));
+        if (!(result instanceof StoreQuery.StatePage page)) {
+            throw unavailable(((StoreQuery.Failed) result).cause() + ". Try again later");
+        }
+        return page.states().stream()
+                .filter(state -> state.id().equals(id))
+                .map(StoreQuery.State::bytes)
+                .findFirst()
+                .orElse(Value.NONE.value());
+    }
+
+    /// A text that sorts before this id, and after all lower ones.
+    private static Optional<String> justBefore(String id) {
+        if (id.isEmpty()) {
+            return Optional.empty();
+        }
+        int last = id.codePointBefore(id.length());
+        int lower = last - 1 == Character.MAX_SURROGATE ? Character.MIN_SURROGATE - 1 : last - 1;
+        return Optional.of(new StringBuilder()
+                .append(id, 0, id.length() - Character.charCount(last))
+                .appendCodePoint(lower)
+                .repeat(Character.MAX_CODE_POINT, Key.TEXT_BYTES_MAX)
+                .toString());
+    }
+
+    private EntityException unavailable(String cause) {
+        return new EntityException(Reason.UNAVAILABLE, "the state of " + entity + " is unavailable: " + cause, null);
+    }
+}
