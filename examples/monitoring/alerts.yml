@@ -40,7 +40,7 @@ groups:
           description: "`pando status` names it. Restart it before another one fails."
 
       - alert: PandoHealthWarning
-        expr: pando_health_problem{severity="warning", check!~"members|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness)"} == 1
+        expr: pando_health_problem{severity="warning", check!~"members|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
         for: 30s
         labels:
           severity: warning
@@ -183,6 +183,34 @@ groups:
         annotations:
           summary: "{{ $value }} messages, timers or actions of entities have run out of attempts"
           description: "The console shows their errors. Fix the cause, then retry or discard them there."
+
+  - name: pando-jobs
+    rules:
+      - alert: PandoJobsExhausted
+        # The counter outlasts a restart of the node, and the check covers the time before its first scrape.
+        expr: sum by (class) (increase(pando_jobs_exhausted_total[15m])) > 0 or on () max(pando_health_problem{check="entities.jobs.exhausted"}) == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "Jobs have given up{{ with $labels.class }}: {{ . }}{{ end }}"
+          description: "Their outcome is unknown. The console names the entities, and can pause the class while its service is down."
+
+      - alert: PandoJobsLate
+        expr: max(pando_health_problem{check="entities.jobs.late"}) == 1
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A job has waited 5 minutes to start, or postpones itself for over an hour"
+          description: "The console names its class. Check the service that it calls, and the pause, rate and concurrency of the class."
+
+      - alert: PandoJobsPaused
+        expr: max(pando_health_problem{check="entities.jobs.paused"}) == 1
+        labels:
+          severity: info
+        annotations:
+          summary: "A class of jobs is paused"
+          description: "Resume it in the console when its service works again."
 
   - name: pando
     rules:

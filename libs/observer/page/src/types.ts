@@ -242,7 +242,7 @@ export interface OfRequest {
 
 export interface OfJob {
     name: string;
-    backlog?: { waiting: number; moreWaiting: boolean; running: number };
+    backlog?: { waiting: number; moreWaiting: boolean; running: number; paused: boolean; waitMillis: number };
     attempts?: Traffic;
 }
 

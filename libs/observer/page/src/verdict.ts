@@ -25,7 +25,8 @@ export function verdict({ handler, holder, holderAnswers, items, stateBytes, fai
     if (handler?.hung) return { severity: "critical", text: `${running}, and blocks all other requests.` };
     if (dead) return { severity: "critical", text: failed(dead, "is a dead letter"), error: dead.error };
     if (retrying) {
-        const outcome = `has failed ${many(retrying.attempts, "time")} and is tried again at ${time(retrying.nextAttempt)}`;
+        const past = retrying.attempts > 0 ? `has failed ${many(retrying.attempts, "time")}` : "is postponed";
+        const outcome = `${past} and is tried again at ${time(retrying.nextAttempt)}`;
         return { severity: "warning", text: failed(retrying, outcome), error: retrying.error };
     }
     if (failedReceivers.length > 0) return { severity: "critical", text: "A message that it has sent is a dead letter." };

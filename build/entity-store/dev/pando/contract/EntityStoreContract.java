@@ -15,6 +15,7 @@ import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Gate;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
@@ -38,6 +39,7 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -148,7 +150,9 @@ public abstract class EntityStoreContract {
         assertThat(store.admin().items(before.getFirst().number(), 2))
                 .map(stored -> text(stored.item().payload()))
                 .containsExactly("new first", "new second");
-        assertThat(store.jobs(NOW, 0).queues()).map(queue -> queue.name()).containsExactly("Order$Repay");
+        assertThat(store.jobs().survey(NOW, 0).queues())
+                .map(queue -> queue.name())
+                .containsExactly("Order$Repay");
         try (EntityStore other = open("two")) {
             assertThat(other.admin().items(0, 10)).isEmpty();
         }
@@ -467,9 +471,10 @@ public abstract class EntityStoreContract {
                 .containsExactlyInAnyOrder(tuple(A, "1"), tuple(A, "2"));
         assertThat(claim(BOB, 9, 3)).hasSize(1);
         assertThat(claim(BOB, 9, 3)).isEmpty();
-        assertThat(store.jobs(NOW, 9).queues())
-                .containsExactly(new JobSurvey.Queue(QUEUE, "Account", true, Optional.of(NOW), 1));
-        assertThat(store.jobs(NOW, 0).claims())
+        assertThat(store.jobs().survey(NOW, 9).queues())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("head")
+                .containsExactly(new JobSurvey.Queue(QUEUE, "Account", true, Optional.of(NOW), 1, JobSurvey.Head.NONE));
+        assertThat(store.jobs().survey(NOW, 0).claims())
                 .extracting(JobSurvey.Claim::holder, JobSurvey.Claim::expired)
                 .containsExactlyInAnyOrder(tuple(ANN.id(), false), tuple(ANN.id(), false), tuple(BOB.id(), true));
     }
@@ -486,14 +491,14 @@ public abstract class EntityStoreContract {
                 .containsExactly("broken", 1);
 
         run(ANN, fail(stale, dead(number)));
-        assertThat(store.jobs(NOW, 0).claims())
+        assertThat(store.jobs().survey(NOW, 0).claims())
                 .extracting(JobSurvey.Claim::token)
                 .containsExactly(current.claim());
 
         store.execute(ANN, NOW, List.of(finish(stale, "first"), finish(stale, "again")));
         run(BOB, finish(current, "second"));
         assertThat(payloads(A, NOW)).containsExactly("first");
-        assertThat(store.jobs(NOW, 9)).isEqualTo(new JobSurvey(List.of(), List.of()));
+        assertThat(store.jobs().survey(NOW, 9)).isEqualTo(new JobSurvey(List.of(), List.of(), Set.of(), true));
     }
 
     @Test
@@ -504,8 +509,9 @@ public abstract class EntityStoreContract {
         run(ANN, fail(jobs.getLast(), dead(jobs.getLast().item().number())));
 
         assertThat(claim(ANN, 9, 2)).isEmpty();
-        assertThat(store.jobs(NOW, 0).queues().getFirst().availableSince()).isEmpty();
-        assertThat(store.jobs(NOW.plus(HOUR), 0).queues().getFirst().availableSince())
+        assertThat(store.jobs().survey(NOW, 0).queues().getFirst().availableSince())
+                .isEmpty();
+        assertThat(store.jobs().survey(NOW.plus(HOUR), 0).queues().getFirst().availableSince())
                 .contains(NOW.plusSeconds(5));
         assertThat(store.admin().deadLetters(0, 9))
                 .extracting(AdminStore.Dead::queue)
@@ -513,6 +519,54 @@ public abstract class EntityStoreContract {
         assertThat(store.admin().retryDeadLetter(jobs.getLast().item().number()))
                 .isTrue();
         assertThat(claim(ANN, 9, 2)).hasSize(1);
+    }
+
+    @Test
+    void retriesAndNewJobsShareAClaimAndFillWhatTheOthersLeave() {
+        change(A).job("r1").job("r2").job("r3").job("r4").job("r5").commit();
+        claim(ANN, 9, 9).forEach(job -> run(ANN, fail(job, failed(job.item().number(), 1, NOW))));
+        change(A).job("n1").job("n2").job("n3").commit();
+
+        assertThat(claim(ANN, 2, 0, Optional.empty()).jobs())
+                .extracting(job -> job.item().name(), ClaimedJob::isRetry)
+                .containsExactlyInAnyOrder(tuple("r1", true), tuple("n1", false));
+        assertThat(claim(ANN, 1, -1, Optional.empty()).jobs())
+                .extracting(job -> job.item().name())
+                .containsExactly("r2");
+        assertThat(claim(ANN, 4, 2, Optional.empty()).jobs())
+                .extracting(job -> job.item().name())
+                .containsExactlyInAnyOrder("n2", "n3", "r3", "r4");
+    }
+
+    @Test
+    void aRateHoldsForAllHoldersAndAcrossAPauseUntilItIsChanged() {
+        long hour = TimeUnit.HOURS.toMicros(1);
+        // A slot every 2 hours, of which the tolerance covers three.
+        var rate = Optional.of(new Gate.Rate(10, 10 * hour, 5 * hour));
+        change(A).job("1").job("2").job("3").job("4").commit();
+
+        assertThat(claim(ANN, 1, 0, rate).waits()).isEmpty();
+        assertThat(claim(BOB, 9, 0, rate).jobs()).hasSize(2);
+        store.jobs().setPaused(QUEUE, true);
+        store.jobs().setPaused(QUEUE, false);
+        Result.Claimed refused = claim(ANN, 9, 0, rate);
+        assertThat(refused.jobs()).isEmpty();
+        assertThat(refused.waits().get(QUEUE)).isCloseTo(HOUR, Duration.ofMinutes(1));
+        assertThat(claim(ANN, 9, 0, Optional.of(new Gate.Rate(10, 1, 1))).jobs())
+                .hasSize(1);
+    }
+
+    @Test
+    void aPausedClassYieldsNoJobUntilItIsResumed() {
+        change(A).job("1").commit();
+        store.jobs().setPaused(QUEUE, true);
+        store.jobs().setPaused(QUEUE, true);
+
+        assertThat(claim(ANN, 9, 9)).isEmpty();
+        assertThat(store.jobs().poll(NOW).paused()).containsExactly(QUEUE);
+        store.jobs().setPaused(QUEUE, false);
+        assertThat(store.jobs().poll(NOW).paused()).isEmpty();
+        assertThat(claim(ANN, 9, 9)).hasSize(1);
     }
 
     /// As an action, it would go to nodes that do not know its class, and take its queue with it.
@@ -523,7 +577,7 @@ public abstract class EntityStoreContract {
         run(ANN, fail(job, dead(job.item().number())));
 
         assertThat(store.admin().retryDeadLetter(job.item().number())).isTrue();
-        assertThat(store.jobs(NOW, 0).queues()).singleElement().matches(JobSurvey.Queue::isJob);
+        assertThat(store.jobs().survey(NOW, 0).queues()).singleElement().matches(JobSurvey.Queue::isJob);
     }
 
     @Test
@@ -543,9 +597,7 @@ public abstract class EntityStoreContract {
     // ---- traces, snapshots and erasure
 
     private ClaimedJob claimOnly() {
-        var demand = new Operation.Claim.Demand(QUEUE, 1, OptionalInt.empty(), NOW.plus(HOUR));
-        var claim = new Operation.Claim(claims.incrementAndGet(), List.of(demand));
-        return ((Result.Claimed) run(ANN, claim)).jobs().getFirst();
+        return claim(ANN, 1, 0, Optional.empty()).jobs().getFirst();
     }
 
     @Test
@@ -1184,8 +1236,17 @@ public abstract class EntityStoreContract {
         return ((Result.Claimed) run(holder, claimOf(places, concurrency))).jobs();
     }
 
+    private Result.Claimed claim(Holder holder, int places, int retryLead, Optional<Gate.Rate> rate) {
+        return (Result.Claimed) run(holder, claimOf(places, retryLead, OptionalInt.empty(), rate));
+    }
+
     private Operation claimOf(int places, int concurrency) {
-        var demand = new Operation.Claim.Demand(QUEUE, places, OptionalInt.of(concurrency), NOW.plus(HOUR));
+        return claimOf(places, 0, OptionalInt.of(concurrency), Optional.empty());
+    }
+
+    private Operation claimOf(int places, int retryLead, OptionalInt concurrency, Optional<Gate.Rate> rate) {
+        var demand = new Operation.Claim.Demand(
+                QUEUE, QUEUE, places, retryLead, concurrency, rate, NOW.plus(HOUR), JobSurvey.Head.NONE);
         return new Operation.Claim(claims.incrementAndGet(), List.of(demand));
     }
 

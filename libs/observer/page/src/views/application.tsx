@@ -6,7 +6,7 @@ import { ActionButton } from "../parts/action";
 import { EntityLink } from "../parts/entity-link";
 import { EntitySearch } from "../parts/entity-search";
 import { Table } from "../parts/table";
-import { atLeast, className, count, latency, short, time } from "../text";
+import { atLeast, className, count, duration, latency, short, time } from "../text";
 import type { Application, OfCause, OfJob, OfRequest, OfSingleton, Schedule, Section, Traffic } from "../types";
 
 export function ApplicationView() {
@@ -35,7 +35,7 @@ function Sections({ minutes, deadLetters, requests, jobs, schedules, singletons 
                 <Table numbers columns={["Request", "Count", "Errors", "Median", "p99"]} rows={requests.rows.map(requestCells)} />
             </Card>
             <Card title="Jobs" note={`attempts of the ${span}`} section={jobs}>
-                <Table numbers columns={["Class", "Waiting", "Running", "Attempts", "Failures", "Median", "p99"]} rows={jobs.rows.map(jobCells)} />
+                <Table numbers columns={["Class", "Waiting", "Longest wait", "Running", "Attempts", "Failures", "Median", "p99", ""]} rows={jobs.rows.map(jobCells)} />
             </Card>
             <Card title="Schedules" section={schedules}>
                 <Table columns={["Schedule", "Last run", "Next run"]} rows={schedules.rows.map(scheduleCells)} />
@@ -103,11 +103,18 @@ function requestCells({ kind, request, way, traffic }: OfRequest) {
 }
 
 function jobCells({ name, backlog, attempts }: OfJob) {
+    const action = backlog?.paused
+        ? { name: "resume-jobs", verb: "Resume", title: `Resume ${className(name)}` }
+        : { name: "pause-jobs", verb: "Pause", title: `Pause ${className(name)}` };
     return [
-        <strong title={name}>{className(name)}</strong>,
+        <>
+            <strong title={name}>{className(name)}</strong> {backlog?.paused && <span class="bad">paused</span>}
+        </>,
         backlog ? atLeast(backlog.waiting, backlog.moreWaiting) : "–",
+        backlog?.waitMillis ? duration(backlog.waitMillis) : "–",
         count(backlog?.running),
         ...(attempts ? trafficCells(attempts) : ["0", "0", "–", "–"]),
+        <ActionButton action={{ ...action, body: { class: name } }} />,
     ];
 }
 

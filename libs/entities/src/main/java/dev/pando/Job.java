@@ -23,12 +23,13 @@ public interface Job<R> {
 
     /// Does the work on a virtual thread. `Self.resource` provides services, and [Pando#current] calls entities.
     /// Return a refusal, such as a declined card, as a result. An exception or a timeout leads to another attempt.
+    /// Throw a [RetryLaterException] for one that does not count.
     ///
     /// @param id the same in each attempt, and unique. Pass it on as an idempotency key
     R run(String id) throws Exception;
 
-    /// The outcome once all attempts have failed. It means "unknown", because any of them may have taken effect. If
-    /// this throws, the job becomes a [DeadLetter].
+    /// The outcome once all attempts have failed, or if the result of [#run] cannot be stored. It means "unknown",
+    /// because any attempt may have taken effect. If this throws, the job becomes a [DeadLetter].
     ///
     /// @param error of the last attempt
     R failed(String error);

@@ -305,6 +305,25 @@ public final class Pando implements AutoCloseable {
         return runtime.catalog().discardDeadLetter(number);
     }
 
+    /// Keeps all nodes from starting the jobs or actions of a class until [#resumeJobs], also after a restart.
+    /// Those that a node has claimed already go on, and new ones wait in the database. A node of release 0.4
+    /// ignores a pause.
+    ///
+    /// @throws IllegalArgumentException if the class is no [Job] or [Action] of this node
+    /// @throws EntityException if a database or a region is unavailable. The class is paused in the others
+    /// @since 0.5
+    public void pauseJobs(Class<?> type) {
+        runtime.support().setJobsPaused(type, true);
+    }
+
+    /// Ends the pause of a class, if it has one. Its jobs start within about a second, at their [JobOptions#rate()].
+    /// It throws as [#pauseJobs] does.
+    ///
+    /// @since 0.5
+    public void resumeJobs(Class<?> type) {
+        runtime.support().setJobsPaused(type, false);
+    }
+
     /// The topic of a name, to publish and subscribe across the cluster, and for its presence. This is cheap, and
     /// there is nothing to close. In a handler, publish with [Effects#publish], which waits for the commit.
     ///

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.Ask;
 import dev.pando.Entity;
+import dev.pando.JobOptions;
 import dev.pando.Pando;
 import dev.pando.RegionalEntity;
+import dev.pando.core.BackOff;
 import dev.pando.core.Step;
 import dev.pando.mistakes.component.Welcome;
 import dev.pando.shop.Counter;
@@ -18,8 +20,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,6 +98,8 @@ final class ConfigurationTest {
                 "cache-size=100",
                 "events.heartbeat=15",
                 "region=",
+                "jobs.mail.timeout=15",
+                "jobs.mail.atempts=3",
                 "regional-data-source=missing",
                 "cluster.port=70000"
             })
@@ -116,6 +122,37 @@ final class ConfigurationTest {
                                 .getDescription())
                         .startsWith("Pando cannot start: dev.pando.mistakes.")
                         .contains(advice));
+    }
+
+    @Test
+    void propertiesSetAllOptionsOfAJob(@TempDir Path folder) {
+        ApplicationContextRunner shop = application
+                .withBean(DataSource.class, () -> SqliteDatabase.at(folder.resolve("pando.db")))
+                .withPropertyValues("pando.packages=dev.pando.shop");
+        String[] properties = Stream.of(
+                        "attempts=3",
+                        "back-off-min=1s",
+                        "back-off-max=2s",
+                        "timeout=4s",
+                        "concurrency=5",
+                        "rate=6",
+                        "rate-period=7s")
+                .map("pando.jobs.mail."::concat)
+                .toArray(String[]::new);
+
+        shop.withPropertyValues(properties).run(context -> {
+            JobOptions options =
+                    context.getBean(Pando.class).runtime().settings().jobs().of("Mail");
+            assertThat(options.attempts()).isEqualTo(3);
+            assertThat(options.backOff()).isEqualTo(new BackOff(Duration.ofSeconds(1), Duration.ofSeconds(2)));
+            assertThat(options.timeout()).hasSeconds(4);
+            assertThat(options.concurrency()).hasValue(5);
+            assertThat(options.rate()).contains(new JobOptions.Rate(6, Duration.ofSeconds(7)));
+        });
+        shop.withPropertyValues("pando.jobs.mial.rate=1")
+                .run(context -> assertThat(analyze(requireNonNull(context.getStartupFailure()))
+                                .getDescription())
+                        .contains("pando.jobs.mial", "Mail"));
     }
 
     /// An earlier build of the application in the package `renamed`.

@@ -175,7 +175,7 @@ final class ServiceHealthIT {
         assertThat(meters).contains("pando_cluster_expected{node=\"node1@localhost\"} 3.0");
         for (String file : List.of("alerts.yml", "dashboard.json")) {
             // The service has no registry, timers or entities.
-            Pattern.compile("pando_(?!global|timers|entities)[a-z_]+")
+            Pattern.compile("pando_(?!global|timers|entities|jobs)[a-z_]+")
                     .matcher(Files.readString(Deployment.MONITORING.resolve(file)))
                     .results()
                     .forEach(name -> assertThat(meters).as(file).contains("\n" + name.group() + "{"));

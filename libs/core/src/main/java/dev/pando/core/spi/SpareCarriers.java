@@ -1,5 +1,6 @@
 package dev.pando.core.spi;
 
+import dev.pando.core.internal.CarrierDemand;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,8 @@ final class SpareCarriers {
 
     static final GuardThread OF_JVM = new GuardThread("pando-carriers", SpareCarriers::watch);
 
-    /// The maximum number of spare carriers. With this many threads, the operating system still runs each within a
-    /// fraction of a second.
+    /// The maximum number of spare carriers beyond the [CarrierDemand]. With this many threads, the operating system
+    /// still runs each within a fraction of a second.
     static final int SPARE_MAX = 64;
 
     /// The probe should have run after this many checks. Counting checks instead of time ignores pauses of the
@@ -77,6 +78,7 @@ final class SpareCarriers {
     private int backlogPeriods;
     private long steals;
     private int spare;
+    private int spareMax;
 
     SpareCarriers(Pool pool, int processors) {
         this.pool = pool;
@@ -117,6 +119,7 @@ final class SpareCarriers {
             return;
         }
         missedProbes = 0;
+        spareMax = SPARE_MAX + CarrierDemand.threads();
         long stealsBefore = steals;
         steals = pool.steals();
         if (ran) {
@@ -146,7 +149,7 @@ final class SpareCarriers {
         // The JDK starts a carrier only while the pool has fewer threads than its parallelism, and blocked threads
         // count towards that number.
         int blocked = Math.max(0, pool.threads() - pool.parallelism());
-        int added = Math.min(blocked + more, SPARE_MAX - spare);
+        int added = Math.min(blocked + more, spareMax - spare);
         if (added > 0) {
             pool.grow(added);
             spare += added;

@@ -100,7 +100,12 @@ public enum Feature {
     POOLED_WORKERS,
 
     /// The node stores the state of an entity in today's form on request, and says whether it is drained for its types.
-    ENTITY_MIGRATION;
+    ENTITY_MIGRATION,
+
+    /// The node pauses and resumes the jobs of its region for the nodes of other regions.
+    ///
+    /// @since 0.5
+    JOB_PAUSES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -147,4 +147,16 @@ class SpareCarriersTest {
         look(10_000);
         assertThat(pool.parallelism).isEqualTo(PROCESSORS + SpareCarriers.SPARE_MAX);
     }
+
+    @Test
+    void eachRunningJobMayHaveAFurtherCarrier() throws Exception {
+        pool.busy = Integer.MAX_VALUE / 2;
+
+        int parallelism = CarrierDemand.during(() -> {
+            look(100);
+            return pool.parallelism;
+        });
+
+        assertThat(parallelism).isEqualTo(PROCESSORS + SpareCarriers.SPARE_MAX + 1);
+    }
 }

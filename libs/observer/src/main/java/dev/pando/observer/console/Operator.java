@@ -107,13 +107,15 @@ final class Operator {
             case "retry-dead-letters" -> deadLetters().retryAll();
             case "retry-cause" -> deadLetters().retryCause(body);
             case "end-handler" -> new HandlerActions(parts.requireEntities()).end(body);
+            case "pause-jobs" -> new JobActions(parts.requireEntities()).setPaused(body, true);
+            case "resume-jobs" -> new JobActions(parts.requireEntities()).setPaused(body, false);
             default ->
                 throw new Problem(
                         Problem.NOT_FOUND,
                         "no action is called '" + name
                                 + "'; there are drain, undrain, move, restart, redistribute, stop, remove-voter,"
-                                + " retry-dead-letter, retry-dead-letters, retry-cause, discard-dead-letter and"
-                                + " end-handler");
+                                + " retry-dead-letter, retry-dead-letters, retry-cause, discard-dead-letter,"
+                                + " end-handler, pause-jobs and resume-jobs");
         };
     }
 

@@ -113,9 +113,15 @@ record ApplicationReport(Pando pando) {
         return backlog.jobs().stream()
                 .filter(queue -> queue.name().equals(name))
                 .findFirst()
-                .or(() -> backlog.unavailable().isEmpty() ? Optional.of(new JobQueue(name, 0, 0)) : Optional.empty())
+                .or(() -> backlog.unavailable().isEmpty()
+                        ? Optional.of(new JobQueue(name, 0, 0, false, 0))
+                        : Optional.empty())
                 .map(queue -> new Backlog(
-                        queue.waiting(), queue.waiting() >= Support.WAITING_JOBS_COUNTED_MAX, queue.running()));
+                        queue.waiting(),
+                        queue.waiting() >= Support.WAITING_JOBS_COUNTED_MAX,
+                        queue.running(),
+                        queue.paused(),
+                        queue.waitMillis()));
     }
 
     private static boolean isJob(Figures figures) {

@@ -175,6 +175,14 @@ record ConsoleSource(Pando pando) implements EntitySource {
         return new Retried(retried.count(), retried.complete());
     }
 
+    @Override
+    public void setJobsPaused(String name, boolean paused) throws Unavailable {
+        var _ = ask(() -> {
+            pando.runtime().support().setJobsPaused(name, paused);
+            return true;
+        });
+    }
+
     private <T> T change(Supplier<T> action) throws Unavailable {
         T result = ask(action);
         pando.runtime().inspector().expireSurvey();

@@ -21,6 +21,7 @@ final class EntityChecks {
 
     private static final Duration LATENESS_MAX = Duration.ofMinutes(1);
 
+    private static final Duration JOB_LATENESS_MAX = Duration.ofMinutes(5);
     private static final int NAMED_ENTITIES_MAX = 5;
 
     private EntityChecks() {}
@@ -48,6 +49,21 @@ final class EntityChecks {
                                         .map(type -> "jobs of the class " + type + " wait, and no node knows it")
                                         .toList(),
                                 "Deploy the class again, or give a renamed class its former name with @WireName"))
+                .check(
+                        "entities.jobs.exhausted",
+                        Severity.WARNING,
+                        () -> describe(
+                                inspector.problems(Problems.Type.EXHAUSTED),
+                                "The outcome is unknown, and the log has the cause"))
+                .check("entities.jobs.late", Severity.WARNING, () -> lateJobs(inspector))
+                .check(
+                        "entities.jobs.paused",
+                        Severity.INFO,
+                        () -> describe(
+                                inspector.pausedJobClasses().stream()
+                                        .map(type -> "the class " + type + " is paused")
+                                        .toList(),
+                                "Resume it in the console"))
                 .check(
                         "entities.types",
                         Severity.WARNING,
@@ -96,6 +112,17 @@ final class EntityChecks {
 
     private static ReadinessCheck surveyed(Inspector inspector, Function<Survey, Optional<String>> problem) {
         return () -> inspector.survey().flatMap(problem);
+    }
+
+    private static Optional<String> lateJobs(Inspector inspector) {
+        Stream<String> queues = inspector.waitingJobClasses().stream()
+                .filter(type -> inspector.jobLateness(type).compareTo(JOB_LATENESS_MAX) > 0)
+                .map(type -> "a job of the class " + type + " has waited "
+                        + inspector.jobLateness(type).toMinutes() + " min to start");
+        return describe(
+                Stream.concat(queues, inspector.problems(Problems.Type.POSTPONED).stream())
+                        .toList(),
+                "Check the service that it calls, and the pause, rate and concurrency of its class");
     }
 
     private static Optional<String> singletons(Pando pando) {

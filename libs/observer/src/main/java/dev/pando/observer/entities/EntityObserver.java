@@ -107,6 +107,9 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `entities.drained` | info | this node is drained |
     /// | `entities.kinds` | warning | a kind is stored or in use, and a node with shards does not know it |
     /// | `entities.jobs` | warning | jobs wait, and no node knows their class |
+    /// | `entities.jobs.exhausted` | warning | a job on this node has given up within the last 15 minutes |
+    /// | `entities.jobs.late` | warning | a job has waited 5 minutes to start, or is postponed for an hour |
+    /// | `entities.jobs.paused` | info | a class of jobs is paused |
     /// | `entities.commits` | warning | the database renews this node's lease, but its commits keep failing |
     /// | `entities.network` | warning | a running node is not connected, so calls go through the database |
     /// | `entities.dead-letters` | warning | there are dead letters |

@@ -85,7 +85,8 @@ public interface EntitySource {
     /// The stored jobs of a class.
     ///
     /// @param moreWaiting whether the count has stopped at its limit
-    record Backlog(int waiting, boolean moreWaiting, int running) {}
+    /// @param waitMillis for how long the next one has waited to start
+    record Backlog(int waiting, boolean moreWaiting, int running, boolean paused, long waitMillis) {}
 
     /// A singleton.
     ///
@@ -176,6 +177,9 @@ public interface EntitySource {
     Details endHungHandler(String kind, String id) throws Unavailable;
 
     Retried retry(Cause cause) throws Unavailable;
+
+    /// Pauses or resumes a class by its [OfJob#name].
+    void setJobsPaused(String name, boolean paused) throws Unavailable;
 
     /// The dead letters with numbers above `after`, in ascending order.
     List<Letter> deadLetters(long after, int max) throws Unavailable;

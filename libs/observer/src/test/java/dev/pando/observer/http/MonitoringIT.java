@@ -131,8 +131,8 @@ final class MonitoringIT {
         assertThat(meters).contains("pando_cluster_members{node=\"n1@localhost\"} 3.0");
         for (String file : List.of("alerts.yml", "dashboard.json")) {
             Set<String> used = metersIn(expressions(EXAMPLES.resolve(file)).collect(Collectors.joining("\n")));
-            // ServiceHealthIT compares those of the service, and EntityObserverIT those of entities.
-            used.removeIf(name -> name.matches("pando_(http|calls|store|timers|entities)_.*"));
+            // ServiceHealthIT compares those of the service, EntityObserverIT and JobObservationTest those of entities.
+            used.removeIf(name -> name.matches("pando_(http|calls|store|timers|entities|jobs)_.*"));
             assertThat(used).as(file).hasSizeGreaterThan(5).isSubsetOf(metersIn(meters));
         }
     }

@@ -7,14 +7,18 @@ import dev.pando.cluster.ClusterConfig;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Resources;
 import dev.pando.spring.PandoCustomizer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
@@ -41,8 +45,9 @@ public final class Builders {
 
     public static Pando.Builder of(
             ApplicationContext context, PandoProperties properties, Consumer<ExitReason> onFailure) {
-        requireUnits(context.getEnvironment());
-        Pando.Builder builder = Pando.builder(EntityScanner.scan(context, properties.packages()))
+        requireUnits(context.getEnvironment(), properties.jobs().keySet());
+        Class<?>[] types = EntityScanner.scan(context, properties.packages());
+        Pando.Builder builder = Pando.builder(types)
                 .resources(Resources.from(type -> resource(context, type)))
                 // Spring's hook closes the node, once the requests have drained.
                 .shutdownHook(false)
@@ -62,6 +67,10 @@ public final class Builders {
         set("idempotency-retention", properties.idempotencyRetention(), builder::idempotencyRetention);
         set("attempts", properties.attempts(), builder::attempts);
         set("job-shutdown-timeout", properties.jobShutdownTimeout(), builder::jobShutdownTimeout);
+        properties
+                .jobs()
+                .forEach((key, job) ->
+                        set("jobs." + key, job, _ -> builder.job(JobProperties.classOf(key, types), job::applyTo)));
         set("retire", properties.retire(), names -> names.forEach(builder::retire));
         builder.drainOutdatedNodes(properties.drainOutdatedNodes());
         builder.cluster(defaults -> configure(defaults, properties.cluster()));
@@ -77,15 +86,21 @@ public final class Builders {
 
     /// Spring reads a bare number as milliseconds or bytes, so `call-timeout=15` would fail every call, and
     /// `idempotency-retention=3600` would silently apply repeated requests twice.
-    private static void requireUnits(Environment environment) {
+    private static void requireUnits(Environment environment, Set<String> jobs) {
+        List<String> properties = new ArrayList<>(PROPERTIES_WITH_UNIT);
+        jobs.forEach(
+                job -> JobProperties.WITH_UNIT.forEach(option -> properties.add("pando.jobs." + job + "." + option)));
         Binder binder = Binder.get(environment);
-        for (String property : PROPERTIES_WITH_UNIT) {
-            binder.bind(property, String.class).ifBound(value -> {
-                if (BARE_NUMBER.matcher(value.strip()).matches()) {
-                    throw new InvalidConfigurationPropertyValueException(
-                            property, value, "The number has no unit. Add one, as in 500ms, 15s, 24h or 100MB.");
-                }
-            });
+        for (String property : properties) {
+            binder.bind(ConfigurationPropertyName.adapt(property, '.'), Bindable.of(String.class))
+                    .ifBound(value -> {
+                        if (BARE_NUMBER.matcher(value.strip()).matches()) {
+                            throw new InvalidConfigurationPropertyValueException(
+                                    property,
+                                    value,
+                                    "The number has no unit. Add one, as in 500ms, 15s, 24h or 100MB.");
+                        }
+                    });
         }
     }
 

@@ -32,6 +32,7 @@ import org.springframework.util.unit.DataSize;
 /// @param idempotencyRetention How long callOnce remembers an answer, 24h by default.
 /// @param attempts How often a message, timer or action is tried before it becomes a dead letter, 15 by default.
 /// @param jobShutdownTimeout How long a shutdown lets running jobs and actions finish, 10s by default.
+/// @param jobs Options of each class of jobs or actions, by its name, such as charge or checkout-charge.
 /// @param retire Kinds, types and enum constants that the application has given up, such as Coupon or Order.Redeem.
 /// @param drainOutdatedNodes Whether an instance gives its shards to those of another build while they use a request,
 ///     a field or a state that it cannot read.
@@ -57,6 +58,7 @@ public record PandoProperties(
         @Nullable Duration idempotencyRetention,
         @Nullable Integer attempts,
         @Nullable Duration jobShutdownTimeout,
+        @DefaultValue Map<String, JobProperties> jobs,
         @DefaultValue List<String> retire,
         @DefaultValue("true") boolean drainOutdatedNodes,
         @DefaultValue("true") boolean exitOnFailure,

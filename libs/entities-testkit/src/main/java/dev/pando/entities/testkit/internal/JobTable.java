@@ -5,21 +5,27 @@ import dev.pando.sql.internal.entities.Changes;
 import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Gate;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Operation.Claim.Demand;
+import dev.pando.sql.internal.entities.Result;
+import dev.pando.sql.internal.entities.SerialClaims;
 import dev.pando.sql.internal.entities.Settlement;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +49,7 @@ final class JobTable {
 
     private final Inboxes inboxes;
     private final SortedMap<Long, Columns> byNumber = new TreeMap<>();
+    private final Map<String, Gate> gates = new TreeMap<>();
 
     JobTable(Inboxes inboxes) {
         this.inboxes = inboxes;
@@ -51,6 +58,7 @@ final class JobTable {
     JobTable copy(Inboxes copied) {
         var copy = new JobTable(copied);
         copy.byNumber.putAll(byNumber);
+        copy.gates.putAll(gates);
         return copy;
     }
 
@@ -77,23 +85,55 @@ final class JobTable {
         return rows(job -> job.queue().equals(queue) && claimed == (job.claim() != null));
     }
 
-    List<ClaimedJob> claim(Holder holder, Operation.Claim claim, Instant now) {
-        List<ClaimedJob> claimed = new ArrayList<>();
-        for (Demand demand : claim.demands()) {
-            long free = demand.concurrency().orElse(Integer.MAX_VALUE)
-                    - rows(demand.queue(), true).count();
-            List<Row> chosen = rows(demand.queue(), false)
-                    .filter(row -> !row.entry().waits(now))
-                    .sorted(Comparator.comparing(row ->
-                            row.entry().isReady() ? Instant.MAX : row.entry().notBefore()))
-                    .limit(Math.clamp(free, 0, demand.places()))
-                    .toList();
-            for (Row row : chosen) {
-                Item item = row.entry().item();
-                String error = row.columns().error();
-                byNumber.put(item.number(), row.columns().with(error, new Claim(holder, claim.token())));
-                claimed.add(new ClaimedJob(row.entry().entity(), demand.queue(), item, claim.token(), error));
+    void setPaused(String gate, boolean paused) {
+        gates.put(gate, gates.getOrDefault(gate, Gate.OPEN).withPaused(paused));
+    }
+
+    Result.Claimed claim(Holder holder, Operation.Claim claim, Instant now, Instant databaseTime) {
+        var claims = new SerialClaims<RuntimeException>() {
+            @Override
+            public long clock() {
+                return ChronoUnit.MICROS.between(Instant.EPOCH, databaseTime);
             }
+
+            @Override
+            public Gate gate(String name) {
+                return gates.getOrDefault(name, Gate.OPEN);
+            }
+
+            @Override
+            public void store(String name, Gate gate) {
+                gates.put(name, gate);
+            }
+
+            @Override
+            public int countClaimed(String queue) {
+                return (int) rows(queue, true).count();
+            }
+
+            @Override
+            public List<ClaimedJob> take(Demand demand, boolean retries, int max, long bytesMax) {
+                return mark(
+                        available(demand.queue(), retries, now).limit(max).toList(), new Claim(holder, claim.token()));
+            }
+        };
+        return claims.run(claim.demands());
+    }
+
+    private Stream<Row> available(String queue, boolean retries, Instant now) {
+        Stream<Row> rows = rows(queue, false)
+                .filter(row -> row.entry().isReady() != retries && !row.entry().waits(now));
+        return retries ? rows.sorted(Comparator.comparing(row -> row.entry().notBefore())) : rows;
+    }
+
+    private List<ClaimedJob> mark(List<Row> rows, Claim claim) {
+        List<ClaimedJob> claimed = new ArrayList<>();
+        for (Row row : rows) {
+            Inboxes.Entry entry = row.entry();
+            Columns job = row.columns();
+            byNumber.put(entry.item().number(), job.with(job.error(), claim));
+            claimed.add(new ClaimedJob(
+                    entry.entity(), job.queue(), entry.item(), claim.token(), job.error(), !entry.isReady()));
         }
         return claimed;
     }
@@ -167,7 +207,12 @@ final class JobTable {
                 queues.values().stream()
                         .map(rows -> describe(rows, now, sizeMax))
                         .toList(),
-                claims);
+                claims,
+                gates.entrySet().stream()
+                        .filter(gate -> gate.getValue().paused())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet()),
+                true);
     }
 
     private static JobSurvey.Queue describe(List<Row> rows, Instant now, int sizeMax) {
@@ -175,13 +220,14 @@ final class JobTable {
         Optional<Instant> since = rows.stream()
                 .map(Row::entry)
                 .filter(entry -> !entry.waits(now))
-                .findFirst()
-                .map(entry -> Collections.max(List.of(entry.item().due(), entry.notBefore())));
+                .map(entry -> Collections.max(List.of(entry.item().due(), entry.notBefore())))
+                .min(Comparator.naturalOrder());
         return new JobSurvey.Queue(
                 first.columns().queue(),
                 first.entry().entity().kind(),
                 first.columns().isJob(),
                 since,
-                Math.min(rows.size(), sizeMax));
+                Math.min(rows.size(), sizeMax),
+                JobSurvey.Head.NONE);
     }
 }

@@ -11,6 +11,7 @@ import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
+import dev.pando.sql.internal.entities.JobStore;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Leaseholder;
@@ -49,7 +50,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// An [EntityStore] on the heap. Each method is atomic, and never waits or fails. Several nodes may share it.
-public final class MemoryEntityStore implements EntityStore, MembershipStore, AdminStore {
+public final class MemoryEntityStore implements EntityStore, MembershipStore, AdminStore, JobStore {
 
     private static final Result DONE = new Result.Done();
     private static final Comparator<String> BY_UTF_8 =
@@ -178,7 +179,7 @@ public final class MemoryEntityStore implements EntityStore, MembershipStore, Ad
                 commit(commit.key(), commit.changes(), now);
                 yield DONE;
             }
-            case Operation.Claim claim -> new Result.Claimed(jobs.claim(holder, claim, now));
+            case Operation.Claim claim -> jobs.claim(holder, claim, now, clock.instant());
             case Operation.Finish finish -> {
                 jobs.finish(finish, now);
                 yield DONE;
@@ -320,8 +321,13 @@ public final class MemoryEntityStore implements EntityStore, MembershipStore, Ad
     }
 
     @Override
-    public synchronized JobSurvey jobs(Instant now, int sizeMax) {
+    public synchronized JobSurvey survey(Instant now, int sizeMax) {
         return jobs.survey(now, sizeMax, holder -> !shards.isLeased(holder, Operation.Claim.GRACE));
+    }
+
+    @Override
+    public synchronized void setPaused(String gate, boolean paused) {
+        jobs.setPaused(gate, paused);
     }
 
     @Override
@@ -488,6 +494,11 @@ public final class MemoryEntityStore implements EntityStore, MembershipStore, Ad
 
     @Override
     public AdminStore admin() {
+        return this;
+    }
+
+    @Override
+    public JobStore jobs() {
         return this;
     }
 

@@ -8,6 +8,7 @@ import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntitySnapshot;
 import dev.pando.sql.internal.entities.EntityStore;
+import dev.pando.sql.internal.entities.JobStore;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Leaseholder;
@@ -35,7 +36,7 @@ import java.util.function.UnaryOperator;
 /// @param roundTrip from the node to the database's region; empty while they are partitioned
 public record SimulatedEntityStore(
         SimulatedDatabase database, EntityStore tables, Interceptor interceptor, Supplier<Optional<Duration>> roundTrip)
-        implements EntityStore, MembershipStore, AdminStore {
+        implements EntityStore, MembershipStore, AdminStore, JobStore {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -129,8 +130,16 @@ public record SimulatedEntityStore(
     }
 
     @Override
-    public JobSurvey jobs(Instant now, int sizeMax) {
-        return read(() -> tables.jobs(now, sizeMax));
+    public JobSurvey survey(Instant now, int sizeMax) {
+        return read(() -> tables.jobs().survey(now, sizeMax));
+    }
+
+    @Override
+    public void setPaused(String gate, boolean paused) {
+        var _ = commit(() -> {
+            tables.jobs().setPaused(gate, paused);
+            return true;
+        });
     }
 
     @Override
@@ -234,6 +243,11 @@ public record SimulatedEntityStore(
 
     @Override
     public AdminStore admin() {
+        return this;
+    }
+
+    @Override
+    public JobStore jobs() {
         return this;
     }
 

@@ -244,6 +244,20 @@ public final class Inspector {
                 .toList();
     }
 
+    public List<String> pausedJobClasses() {
+        return jobClasses().stream()
+                .filter(name -> router.groups().all().stream()
+                        .anyMatch(group -> group.jobs().isPaused(name)))
+                .toList();
+    }
+
+    public List<String> waitingJobClasses() {
+        return router.groups().all().stream()
+                .flatMap(group -> group.jobs().waitingClasses().stream())
+                .distinct()
+                .toList();
+    }
+
     /// For how long a job or an action of a class has been waiting for a place.
     public Duration jobLateness(String jobClass) {
         return router.groups().all().stream()

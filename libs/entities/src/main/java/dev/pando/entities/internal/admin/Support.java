@@ -1,5 +1,7 @@
 package dev.pando.entities.internal.admin;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.Entity;
 import dev.pando.EntityException;
 import dev.pando.EntityException.Reason;
@@ -7,6 +9,7 @@ import dev.pando.Inspection;
 import dev.pando.cluster.Cluster;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Environment;
+import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.RecentRequests.Figures;
 import dev.pando.entities.internal.base.StoredText;
@@ -21,10 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Answers the questions of somebody who looks for stuck entities, from all nodes and regions. Each method throws an
 /// [EntityException] if it lacks a database.
 public record Support(Router router, Cluster cluster) {
+
+    private static final Logger log = LoggerFactory.getLogger(Support.class);
 
     /// For each class, in each database.
     public static final int WAITING_JOBS_COUNTED_MAX = 1000;
@@ -107,7 +115,7 @@ public record Support(Router router, Cluster cluster) {
         for (String region : router.reachableGroups()) {
             StoreQuery.Result result = router.query(region, new StoreQuery.Backlog(WAITING_JOBS_COUNTED_MAX));
             if (result instanceof StoreQuery.Waiting waiting) {
-                waiting.jobs().forEach(queue -> jobs.merge(queue.name(), queue, Support::sum));
+                waiting.jobs().forEach(queue -> jobs.merge(queue.name(), queue, StoreQuery.JobQueue::plus));
                 waiting.deadLetters()
                         .forEach(group -> groups.merge(group.cause(), group, DeadLetterCauses.Group::plus));
             } else {
@@ -123,8 +131,34 @@ public record Support(Router router, Cluster cluster) {
                 unavailable);
     }
 
-    private static StoreQuery.JobQueue sum(StoreQuery.JobQueue one, StoreQuery.JobQueue other) {
-        return new StoreQuery.JobQueue(one.name(), one.waiting() + other.waiting(), one.running() + other.running());
+    public void setJobsPaused(Class<?> type, boolean paused) {
+        String queue = JobClasses.queueOf(requireNonNull(type, "type"));
+        if (!JobClasses.isJobOrAction(type) || !environment().kinds().jobs().knows(queue)) {
+            throw new IllegalArgumentException(type.getName() + " is no job or action of this node. Give one of "
+                    + environment().kinds().jobs().queues());
+        }
+        setJobsPaused(queue, paused);
+    }
+
+    /// Changes all databases that it reaches before it throws.
+    public void setJobsPaused(String queue, boolean paused) {
+        Set<String> regions =
+                environment().kinds().hasRegional() ? router.gateways().seenRegions() : new TreeSet<>();
+        router.groups().all().forEach(group -> regions.add(group.region()));
+        List<String> failures = new ArrayList<>();
+        for (String region : regions) {
+            if (router.query(region, new StoreQuery.PauseJobs(queue, paused))
+                    instanceof StoreQuery.Failed(String cause)) {
+                failures.add(Address.describe(region) + ": " + cause);
+            }
+        }
+        String change = paused ? "paused" : "resumed";
+        if (!failures.isEmpty()) {
+            throw unavailable(
+                    queue + " may not be " + change + " everywhere",
+                    new StoreQuery.Failed(String.join("; ", failures)));
+        }
+        log.info("the jobs of the class {} are {}", queue, change);
     }
 
     public DeadLetterCauses.Retried retry(DeadLetterCauses.Cause cause) {

@@ -18,7 +18,9 @@ public final class Problems {
         HUNG,
         OVERLOADED,
         FAILING,
-        UNREADABLE
+        UNREADABLE,
+        EXHAUSTED,
+        POSTPONED
     }
 
     private record Problem(String detail, long endNanos) {}

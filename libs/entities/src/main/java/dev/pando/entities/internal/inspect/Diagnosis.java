@@ -14,19 +14,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// Says what each item of an entity waits for. It does no I/O.
 ///
 /// @param entries by number
 /// @param numberBase see [dev.pando.entities.internal.base.DeadLetterNumbers]
-/// @param unknownClasses those of jobs that no node knows
+/// @param whyJobsWait by queue
 record Diagnosis(
         List<Entry> entries,
         boolean hasHolder,
         Optional<RunningHandler> running,
         Instant now,
         long numberBase,
-        List<String> unknownClasses) {
+        UnaryOperator<String> whyJobsWait) {
 
     private record Finding(Status status, String reason) {}
 
@@ -94,9 +95,7 @@ record Diagnosis(
 
     private String whyNotRunning(Entry entry) {
         if (entry.item().type() == Item.Type.ACTION) {
-            return unknownClasses.contains(entry.queue())
-                    ? "waits because no node knows its class"
-                    : "waits for a free place of its class";
+            return whyJobsWait.apply(entry.queue());
         }
         return running.map(busy -> "waits for the handler of " + busy.handler().request())
                 .orElse(hasHolder ? "waits for its turn" : "waits because no node runs its shard");

@@ -42,7 +42,7 @@ public record EntityInspector(ShardGroup group, Key key) {
                 running,
                 group.environment().now(),
                 DeadLetterNumbers.base(group.region()),
-                group.jobs().unknownClasses());
+                group.jobs()::whyWaiting);
         return new Inspection(
                 key.toString(),
                 stored.state().flatMap(StoredValues::json),

@@ -2,9 +2,10 @@ package dev.pando.entities.internal.job;
 
 import dev.pando.DeadLetter;
 import dev.pando.JobOptions;
-import dev.pando.core.BackOff;
+import dev.pando.RetryLaterException;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
+import dev.pando.core.StateStoreException;
 import dev.pando.core.internal.Pause;
 import dev.pando.entities.internal.base.Counters;
 import dev.pando.entities.internal.base.DeadLetterNumbers;
@@ -12,13 +13,14 @@ import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.LogContext;
 import dev.pando.entities.internal.base.Origin;
 import dev.pando.entities.internal.base.Problems;
-import dev.pando.entities.internal.base.SendTracker;
+import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.commit.Committer;
+import dev.pando.entities.internal.job.JobCode.Verdict;
+import dev.pando.entities.internal.job.Supervision.Interrupted;
 import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.Fault;
 import dev.pando.entities.internal.turn.Quarantine;
 import dev.pando.entities.internal.turn.TurnContext;
-import dev.pando.entities.internal.turn.UserProcess;
 import dev.pando.entities.internal.turn.UserProcess.Ending;
 import dev.pando.entities.internal.turn.UserProcess.Returned;
 import dev.pando.entities.internal.turn.UserProcess.Threw;
@@ -29,40 +31,32 @@ import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
+import dev.pando.sql.internal.entities.StoredItem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Supervises one attempt of a claimed job, and stores how it has ended.
+/// Makes one attempt of a claimed job, and stores how it has ended.
 final class JobRun implements ProcessBody {
 
     private static final Logger log = LoggerFactory.getLogger(JobRun.class);
 
-    /// A job is interrupted this long after its node's lease, and so before its claim expires.
-    static final Duration LEASE_OVERRUN_MAX = Operation.Claim.GRACE.minusSeconds(2);
+    /// An action has at least two attempts in company, and one alone.
+    private static final int SUSPECT_ACTION_ATTEMPTS_MIN = 3;
 
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
-    private static final BackOff SENDS_POLL = new BackOff(Duration.ofMillis(2), CHECK_INTERVAL);
+    /// Health names a job whose next attempt it has postponed to this long after its creation.
+    private static final Duration POSTPONEMENT_MAX = Duration.ofHours(1);
 
-    /// One lost node says little about the jobs that it ran, so a suspect runs alone from this attempt on.
-    private static final int FIRST_LONE_ATTEMPT = 3;
+    /// How long health names a job that has given up, or outlasts a postponement.
+    private static final Duration REPORT_LIFETIME = Duration.ofMinutes(15);
 
     /// How often a node may be lost while it only asks a job for the outcome of its failure.
     private static final int GIVE_UP_ATTEMPTS = 15;
 
-    /// The node cannot go on with the job, through no fault of that.
-    private static final class Interrupted extends Exception {
-        private static final long serialVersionUID = 1;
-
-        Interrupted(String cause) {
-            super(cause, null, false, false);
-        }
-    }
-
+    private final Jobs jobs;
     private final TurnContext context;
     private final Environment environment;
     private final Places places;
@@ -76,8 +70,9 @@ final class JobRun implements ProcessBody {
 
     private JobOptions options;
 
-    JobRun(TurnContext context, Places places, ClaimedJob job) {
-        this.context = context;
+    JobRun(Jobs jobs, Places places, ClaimedJob job) {
+        this.jobs = jobs;
+        this.context = jobs.context;
         this.environment = context.environment();
         this.places = places;
         this.job = job;
@@ -93,10 +88,12 @@ final class JobRun implements ProcessBody {
         try (var _ = LogContext.of(job.entity(), job.item().trace())) {
             if (!environment.kinds().jobs().knows(job.queue())) {
                 // The attempt reports a failure to read it.
-                var _ = supervise(code::read);
+                var _ = supervision().run(code::read);
                 options = environment.settings().jobs().of(code.queue());
             }
-            if (job.error().equals(Orphans.UNFINISHED)) {
+            if (hasBypassedGate()) {
+                requeue();
+            } else if (Orphans.isSuspect(job.error())) {
                 runSuspect();
             } else {
                 // An action runs at least once to its end, however often it is interrupted.
@@ -121,52 +118,85 @@ final class JobRun implements ProcessBody {
         }
     }
 
+    /// A migration shows the class of a job only after its claim.
+    private boolean hasBypassedGate() {
+        return !code.queue().equals(job.queue())
+                && !jobs.classes.current(job.queue()).equals(Optional.of(code.queue()))
+                && (options.rate().isPresent() || jobs.isPaused(code.queue()));
+    }
+
+    private void requeue() {
+        try {
+            var move = new StoredItem.Rewrite(job.item(), job.item().payload(), Optional.of(code.queue()));
+            var _ = context.database().store().admin().rewrite(List.of(move));
+        } catch (StateStoreException e) {
+            log.debug("{} moves to the queue of its class after its next claim: {}", code, e.getMessage());
+        }
+        postpone(JobRunner.SURVEY_INTERVAL, job.error());
+    }
+
     /// See [Attempts] for the problem of suspects.
     private void runSuspect() throws Interrupted {
-        int max = code.isJob() ? options.attempts() : Math.max(options.attempts(), FIRST_LONE_ATTEMPT);
+        int max = code.isJob() ? options.attempts() : Math.max(options.attempts(), SUSPECT_ACTION_ATTEMPTS_MIN);
         if (attempts - max >= GIVE_UP_ATTEMPTS) {
             becomeDeadLetter(Fault.of(job.error()));
             return;
         }
-        try (var _ = awaitPermit(attempts + 1 == max && max >= FIRST_LONE_ATTEMPT)) {
-            Instant until = Places.latestEnd(options, environment.now());
-            var inAdvance = new Settlement.Failed(job.item().number(), attempts + 1, Optional.of(until), job.error());
+        try (var _ = awaitPermit(company(max))) {
+            Instant until = ClassPlaces.latestEnd(options, environment.now());
+            var inAdvance =
+                    new Settlement.Failed(job.item().number(), attempts + 1, Optional.of(until), Orphans.UNFINISHED);
             var _ = store(new Operation.Fail(job.claim(), inAdvance, true));
             attemptUpTo(max);
         }
     }
 
-    private Quarantine.Permit awaitPermit(boolean alone) throws Interrupted {
+    /// One lost node says little about the jobs that it ran, so those do not wait for each other.
+    private Quarantine.Company company(int max) {
+        if (attempts + 1 != max) {
+            return Quarantine.Company.EARLY_ATTEMPTS;
+        }
+        return job.error().equals(Orphans.UNFINISHED_AGAIN)
+                ? Quarantine.Company.NONE
+                : Quarantine.Company.LAST_ATTEMPTS;
+    }
+
+    private Quarantine.Permit awaitPermit(Quarantine.Company company) throws Interrupted {
         while (true) {
-            Optional<Quarantine.Permit> permit = context.attempts().quarantine().tryEnter(alone);
+            Optional<Quarantine.Permit> permit = context.attempts().quarantine().tryEnter(company);
             if (permit.isPresent()) {
                 return permit.get();
             }
-            Self.sleep(CHECK_INTERVAL);
-            checkpoint();
+            Self.sleep(Supervision.CHECK_INTERVAL);
+            supervision().checkBeforeStart();
         }
     }
 
     private void attemptUpTo(int max) throws Interrupted {
-        checkpoint();
+        supervision().checkBeforeStart();
         if (attempts >= max) {
             giveUp(Fault.of(job.error()));
             return;
         }
         attempts++;
         long start = environment.nanos();
-        Ending<Optional<byte[]>> ending = supervise(code::run);
-        long end = environment.nanos();
-        counters.nanos().add(end - start);
-        environment.counters().recent().add("", job.queue(), Origin.Way.JOB, start, end, ending instanceof Threw);
+        Ending<Verdict> ending = supervision().run(() -> code.run(() -> places.mayStart(job, environment.nanos())));
         switch (ending) {
-            case Returned<Optional<byte[]>>(Optional<byte[]> outcome) -> {
-                counters.succeeded().increment();
+            case Returned<Verdict>(JobCode.NotStarted _) -> postpone(Duration.ZERO, job.error());
+            case Returned<Verdict>(JobCode.Finished(Optional<byte[]> outcome)) -> {
+                count(start, false);
                 finish(outcome);
             }
-            case Threw<Optional<byte[]>>(Fault fault) -> {
-                counters.failed().increment();
-                environment.counters().failed(DeadLetter.Type.ACTION);
+            case Returned<Verdict>(JobCode.Postponed(RetryLaterException request)) -> {
+                count(start, false);
+                retryLater(request);
+            }
+            case Returned<Verdict>(JobCode.Unstorable(Fault fault)) -> {
+                count(start, true);
+                giveUp(fault);
+            }
+            case Threw<Verdict>(Fault fault) -> {
+                count(start, true);
                 if (attempts < options.attempts()) {
                     retry(fault);
                 } else {
@@ -174,6 +204,43 @@ final class JobRun implements ProcessBody {
                 }
             }
         }
+    }
+
+    private void count(long startNanos, boolean failed) {
+        long end = environment.nanos();
+        counters.nanos().add(end - startNanos);
+        environment.counters().recent().add("", job.queue(), Origin.Way.JOB, startNanos, end, failed);
+        if (failed) {
+            counters.failed().increment();
+            environment.counters().failed(DeadLetter.Type.ACTION);
+        } else {
+            counters.succeeded().increment();
+        }
+    }
+
+    private void retryLater(RetryLaterException request) {
+        Duration delay = request.delay().isPositive()
+                ? Settings.positive("delay", request.delay())
+                : options.backOff().min();
+        Duration age = Duration.between(job.item().due(), environment.now()).plus(delay);
+        if (age.compareTo(POSTPONEMENT_MAX) > 0) {
+            // Another node may make the next attempt, and cannot end this report.
+            var _ = environment
+                    .problems()
+                    .report(
+                            Problems.Type.POSTPONED,
+                            job.entity(),
+                            "waits " + age.toMinutes() + " min or more for " + code
+                                    + ", which asks to be retried later",
+                            delay.plus(REPORT_LIFETIME));
+        }
+        postpone(delay, String.valueOf(request.getMessage()));
+    }
+
+    /// Gives the job back without counting an attempt.
+    private void postpone(Duration delay, String error) {
+        attempts = job.item().attempts();
+        retryAfter(delay, error);
     }
 
     private void retry(Fault fault) {
@@ -185,7 +252,11 @@ final class JobRun implements ProcessBody {
             // Another node may make the next attempt, and cannot end this report.
             context.attempts().report(job.entity(), "has failed " + attempts + " times to run " + code, delay);
         }
-        fail(Optional.of(environment.now().plus(delay)), fault.text());
+        retryAfter(delay, fault.text());
+    }
+
+    private void retryAfter(Duration delay, String error) {
+        fail(Optional.of(environment.now().plus(delay)), error);
         if (delay.compareTo(JobRunner.SURVEY_INTERVAL.multipliedBy(2)) < 0) {
             var _ = environment
                     .node()
@@ -194,15 +265,19 @@ final class JobRun implements ProcessBody {
     }
 
     private void giveUp(Fault last) throws Interrupted {
-        Ending<Optional<byte[]>> ending = code.isJob() ? supervise(() -> code.failed(last.text())) : new Threw<>(last);
+        Ending<Optional<byte[]>> ending =
+                code.isJob() ? supervision().run(() -> code.failed(last.text())) : new Threw<>(last);
         counters.exhausted().increment();
         if (ending instanceof Returned<Optional<byte[]>>(Optional<byte[]> outcome) && outcome.isPresent()) {
             log.error(
-                    "{} of {} has failed {} times, and reports that to its entity",
+                    "{} of {} gives up after attempt {}, and reports that to its entity",
                     code,
                     job.entity(),
                     attempts,
                     last.cause());
+            var _ = environment
+                    .problems()
+                    .report(Problems.Type.EXHAUSTED, job.entity(), "has given up on " + code, REPORT_LIFETIME);
             finish(outcome);
         } else {
             becomeDeadLetter(ending instanceof Threw<Optional<byte[]>>(Fault fault) ? fault : last);
@@ -222,49 +297,8 @@ final class JobRun implements ProcessBody {
         fail(Optional.empty(), fault.text());
     }
 
-    /// Runs the user's code, and then waits for its one-way requests.
-    ///
-    /// @throws UnreadableException if only another build can run the job
-    private <T> Ending<T> supervise(Callable<T> userCode) throws Interrupted {
-        var sends = new SendTracker();
-        Ending<T> ending = awaitEnd(new UserProcess<>(() -> sends.track(userCode)));
-        if (ending instanceof Threw<T>(Fault fault) && fault.unreadable().isPresent()) {
-            throw fault.unreadable().get();
-        }
-        for (int polls = 0; ending instanceof Returned && !sends.areAllHandled(); polls++) {
-            checkpoint();
-            Self.sleep(SENDS_POLL.delay(polls));
-        }
-        return ending;
-    }
-
-    private <T> Ending<T> awaitEnd(UserProcess<T> process) throws Interrupted {
-        long deadline = environment.nanos() + options.timeout().toNanos();
-        try {
-            for (long left = options.timeout().toNanos(); left > 0; left = deadline - environment.nanos()) {
-                Optional<Ending<T>> ending = process.await(Math.min(left, CHECK_INTERVAL.toNanos()));
-                if (ending.isPresent()) {
-                    return ending.get();
-                }
-                checkpoint();
-            }
-            return new Threw<>(Fault.of(process.snapshot(
-                    "it took longer than its timeout of " + options.timeout().toMillis() + " ms")));
-        } finally {
-            process.kill();
-        }
-    }
-
-    /// An action without a limit goes on without the database, because a second run would gain nothing.
-    private void checkpoint() throws Interrupted {
-        long now = environment.nanos();
-        if (places.nanosLeft(now) <= 0) {
-            throw new Interrupted("its node has shut down while it ran");
-        }
-        if ((code.isJob() || options.concurrency().isPresent())
-                && (places.mayHaveExpired(job) || context.database().lease().mayHaveEnded(LEASE_OVERRUN_MAX, now))) {
-            throw new Interrupted("its node has lost the database while it ran");
-        }
+    private Supervision supervision() {
+        return new Supervision(context, places, job, options);
     }
 
     private void finish(Optional<byte[]> outcome) {
@@ -279,6 +313,9 @@ final class JobRun implements ProcessBody {
     }
 
     private void clearProblem() {
+        if (job.isRetry()) {
+            environment.problems().clear(Problems.Type.POSTPONED, job.entity());
+        }
         if (attempts >= Attempts.KEEPS_FAILING) {
             environment.problems().clear(Problems.Type.FAILING, job.entity());
         }
@@ -296,7 +333,7 @@ final class JobRun implements ProcessBody {
             if (context.database().execute(operation) instanceof Committer.Succeeded(Result result)) {
                 return result;
             }
-            Self.sleep(CHECK_INTERVAL);
+            Self.sleep(Supervision.CHECK_INTERVAL);
         }
     }
 }

@@ -8,7 +8,6 @@ import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
-import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.commit.Committer;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Claims jobs, and starts a [JobRun] for each. It never blocks before its shutdown.
 ///
@@ -40,28 +38,29 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
 
     static final Duration SURVEY_INTERVAL = Duration.ofSeconds(1);
 
-    /// Shorter than the time from [JobRun#LEASE_OVERRUN_MAX] to the expiry of a claim.
+    /// Shorter than the time from [Supervision#LEASE_OVERRUN_MAX] to the expiry of a claim.
     private static final Duration LEASE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private record LeaseCheckDue() implements Notice {}
 
     private record SurveyDue() implements Notice {}
 
-    private record Surveyed(JobSurvey survey) implements Notice {}
+    private record SlotDue(String queue) implements Notice {}
 
-    record State(Places places, Orphans orphans, Map<Pid, ClaimedJob> runs) {}
+    record State(Places places, Orphans orphans, Surveys surveys, Map<Pid, ClaimedJob> runs) {}
 
     @Override
     public State init() {
         Self.trapExits(true);
         var places = new Places(
-                jobs.classes::optionsOf,
+                jobs.classes,
                 environment().settings().jobs().shutdownTimeout(),
                 environment().random().nextLong(Long.MAX_VALUE / 2));
         jobs.started(Self.pid(), places);
         checkLease(places);
-        startSurvey();
-        return new State(places, new Orphans(database().lease().holder().id(), places), new LinkedHashMap<>());
+        var surveys = new Surveys(database());
+        surveys.start();
+        return new State(places, new Orphans(database().lease().holder().id(), places), surveys, new LinkedHashMap<>());
     }
 
     @Override
@@ -73,18 +72,19 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
     @Override
     public Step<State> handleInfo(Signal signal, State state) {
         switch (signal) {
-            case Committer.Succeeded(Result.Claimed(List<ClaimedJob> claimed)) -> {
-                state.places().claimed(claimed);
-                claimed.forEach(job ->
-                        state.runs().put(Self.spawnLink(new JobRun(jobs.context, state.places(), job)), job));
+            case Committer.Succeeded(Result.Claimed claimed) -> start(claimed, state);
+            case Committer.Failed _ -> {
+                state.places().claimed(Result.Claimed.NOTHING, environment().now());
+                state.surveys().makeNextComplete();
             }
-            case Committer.Failed _ -> state.places().claimed(List.of());
+            case SlotDue(String queue) -> state.places().slotDue(queue);
             case Exit exit ->
                 Optional.ofNullable(state.runs().remove(exit.from())).ifPresent(state.places()::ended);
             case LeaseCheckDue _ -> checkLease(state.places());
-            case SurveyDue _ -> startSurvey();
-            case Surveyed(JobSurvey survey) -> surveyed(survey, state);
+            case SurveyDue _ -> state.surveys().start();
+            case Surveys.Surveyed(JobSurvey survey) -> surveyed(survey, state);
             case Down _ -> {
+                state.surveys().ended();
                 var _ = Self.sendAfter(SURVEY_INTERVAL, new SurveyDue());
             }
             default -> {}
@@ -101,31 +101,29 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
     private void checkLease(Places places) {
         if (database()
                 .lease()
-                .mayHaveEnded(JobRun.LEASE_OVERRUN_MAX, environment().nanos())) {
+                .mayHaveEnded(Supervision.LEASE_OVERRUN_MAX, environment().nanos())) {
             places.leaseLapsed();
         }
         var _ = Self.sendAfter(LEASE_CHECK_INTERVAL, new LeaseCheckDue());
     }
 
-    private void startSurvey() {
-        Pid runner = Self.pid();
-        var _ = Self.spawnMonitor(() -> {
-            try {
-                Self.send(
-                        runner,
-                        new Surveyed(database().store().jobs(environment().now(), 0)));
-            } catch (StateStoreException e) {
-                // The lease keeper reports an outage.
-                log.atLevel(e.isTemporary() ? Level.DEBUG : Level.ERROR)
-                        .log("the jobs cannot be read: {}", e.getMessage());
-            }
+    private void start(Result.Claimed claimed, State state) {
+        state.places().claimed(claimed, environment().now());
+        claimed.jobs().forEach(job -> state.runs().put(Self.spawnLink(new JobRun(jobs, state.places(), job)), job));
+        claimed.waits().forEach((queue, wait) -> {
+            var _ = Self.sendAfter(wait, new SlotDue(queue));
         });
     }
 
     private void surveyed(JobSurvey survey, State state) {
         jobs.surveyed(survey);
+        state.places().surveyed(survey);
+        state.surveys().succeeded(survey);
         List<Operation.Fail> orphans =
-                state.orphans().release(survey, environment().nanos());
+                state.orphans().release(survey, jobs.hasLease(), environment().nanos());
+        if (state.orphans().hasCandidates()) {
+            state.surveys().makeNextComplete();
+        }
         if (!orphans.isEmpty()) {
             log.warn("{} jobs or actions have lost their node, and are available again", orphans.size());
             orphans.forEach(database()::submitAndForget);
@@ -134,6 +132,7 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
             int limit = jobs.classes.optionsOf(queue.name()).concurrency().orElse(Integer.MAX_VALUE);
             if (queue.availableSince().isPresent()
                     && jobs.runs(queue)
+                    && !jobs.isPaused(queue.name())
                     && !jobs.classes.isLeftToPeers(queue.name())
                     && survey.running(queue.name()) < limit) {
                 state.places().available(queue.name());
@@ -155,6 +154,7 @@ record JobRunner(Jobs jobs) implements GenServer<JobsAvailable, JobRunner.State>
             });
         }
         state.runs().keySet().forEach(run -> Self.exit(run, ExitReason.killed()));
+        state.surveys().stop(RELEASE_TIMEOUT.dividedBy(2));
     }
 
     private Environment environment() {

@@ -11,16 +11,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /*
  * Problem.   Outside work is slow, fails, and must respect limits of the whole cluster. Its node can die at any time,
  *            and its entity can move.
  * Approach.  Jobs wait in the database, in one queue for each class, and belong to no shard. A node claims only what it
- *            can start at once. A claim lives by the node's lease, and the node interrupts a job before that claim
- *            expires. Any node then counts the attempt as failed, which frees its place.
- * Invariant. Each running job has a claim, unless its JVM has paused. The outcome does not depend on that: the first
- *            one that deletes the job is the only one that is stored.
+ *            can start at once. A claim lives by the node's lease. Once it has expired, any node counts the attempt as
+ *            failed, which frees its place. The node interrupts a job with a limit before that.
+ * Invariant. Each running job with a limit has a claim, unless its JVM has paused. The outcome does not depend on that:
+ *            the first one that deletes the job is the only one that is stored.
  */
 
 /// The jobs of one shard group on one node, across the restarts of their [JobRunner]. Thread-safe.
@@ -37,6 +39,8 @@ public final class Jobs implements Committer.Claimant {
     private final Predicate<String> knownToPeer;
     private volatile Optional<Runner> runner = Optional.empty();
     private volatile List<JobSurvey.Queue> queues = List.of();
+    private volatile Set<String> pausedGates = Set.of();
+    private volatile boolean drained;
 
     /// @param knownToPeer whether another node runs a queue
     public Jobs(TurnContext context, Predicate<String> knownToPeer) {
@@ -69,9 +73,35 @@ public final class Jobs implements Committer.Claimant {
     }
 
     Optional<Operation.Claim> nextClaim(Places places) {
-        return context.database().lease().mayHaveEnded(JobRun.LEASE_OVERRUN_MAX.dividedBy(2), environment.nanos())
-                ? Optional.empty()
-                : places.nextClaim(environment.now());
+        return hasLease() && !drained ? places.nextClaim(environment.now(), environment.nanos()) : Optional.empty();
+    }
+
+    /// Whether the node's claims are far from their expiry.
+    boolean hasLease() {
+        return !context.database()
+                .lease()
+                .mayHaveEnded(Supervision.LEASE_OVERRUN_MAX.dividedBy(2), environment.nanos());
+    }
+
+    /// A drained node starts no job, and lets its running ones finish.
+    public void setDrained(boolean isDrained) {
+        drained = isDrained;
+    }
+
+    /// Pauses or resumes a class on all nodes of the group.
+    ///
+    /// @throws dev.pando.core.StateStoreException if the database is unavailable
+    public void setPaused(String queue, boolean paused) {
+        context.database().store().jobs().setPaused(classes.gateOf(queue), paused);
+    }
+
+    /// As of the last survey.
+    public boolean isPaused(String queue) {
+        return pausedGates.contains(classes.gateOf(queue));
+    }
+
+    public boolean isPaused(String queue, JobSurvey survey) {
+        return survey.paused().contains(classes.gateOf(queue));
     }
 
     /// Begins a graceful shutdown. Idempotent.
@@ -90,7 +120,13 @@ public final class Jobs implements Committer.Claimant {
     }
 
     void surveyed(JobSurvey survey) {
-        queues = survey.queues();
+        // An incomplete survey misses the queues from which no node has claimed.
+        Stream<JobSurvey.Queue> unseen = queues.stream()
+                .filter(former -> !survey.complete() && (!runs(former) || isPaused(former.name())))
+                .filter(former ->
+                        survey.queues().stream().noneMatch(queue -> queue.name().equals(former.name())));
+        queues = Stream.concat(survey.queues().stream(), unseen).toList();
+        pausedGates = survey.paused();
     }
 
     /// For how long a job of a class has been waiting for a place.
@@ -104,6 +140,14 @@ public final class Jobs implements Committer.Claimant {
                 .orElse(Duration.ZERO);
     }
 
+    /// The classes that have waiting jobs, unless they are retired.
+    public List<String> waitingClasses() {
+        return queues.stream()
+                .map(JobSurvey.Queue::name)
+                .filter(queue -> !classes.isRetired(queue))
+                .toList();
+    }
+
     /// The classes whose jobs wait because no node knows them.
     public List<String> unknownClasses() {
         return queues.stream()
@@ -112,5 +156,18 @@ public final class Jobs implements Committer.Claimant {
                 .filter(queue -> !classes.isRetired(queue))
                 .filter(queue -> lateness(queue).compareTo(UNKNOWN_CLASS_TOLERANCE) > 0)
                 .toList();
+    }
+
+    /// Continues a sentence about an available job of the queue.
+    public String whyWaiting(String queue) {
+        if (unknownClasses().contains(queue)) {
+            return "waits because no node knows its class";
+        }
+        if (isPaused(queue)) {
+            return "waits because its class is paused";
+        }
+        return classes.optionsOf(queue).rate().isPresent()
+                ? "waits for the rate or a free place of its class"
+                : "waits for a free place of its class";
     }
 }

@@ -19,6 +19,9 @@ final class Orphans {
     /// JVM, and whose further attempts are counted in advance. This is a stored format.
     static final String UNFINISHED = "its node was lost while it ran";
 
+    /// Marks a suspect that has lost a further node. It is part of "jobs 2", and release 0.4 takes it for any error.
+    static final String UNFINISHED_AGAIN = UNFINISHED + ", more than once";
+
     /// All leases look expired for a moment after an outage, or after a step of the database's clock. And a survey can
     /// be older than the end of a job.
     private static final Duration CONFIRMATION_DELAY = Duration.ofSeconds(1);
@@ -32,12 +35,23 @@ final class Orphans {
         this.places = places;
     }
 
+    static boolean isSuspect(String error) {
+        return error.equals(UNFINISHED) || error.equals(UNFINISHED_AGAIN);
+    }
+
+    /// Whether the next survey may confirm an orphan.
+    boolean hasCandidates() {
+        return !firstSeenNanos.isEmpty();
+    }
+
     /// Returns the operations that make the orphans of a survey available again.
-    List<Operation.Fail> release(JobSurvey survey, long nowNanos) {
+    ///
+    /// @param hasLease whether this node can renew its lease. A lock of SQLite expires the claims of living nodes
+    List<Operation.Fail> release(JobSurvey survey, boolean hasLease, long nowNanos) {
         Map<JobSurvey.Claim, Long> seen = new HashMap<>();
         List<Operation.Fail> releases = new ArrayList<>();
         for (JobSurvey.Claim claim : survey.claims()) {
-            if (claim.holder() == holder ? !places.uses(claim) : claim.expired()) {
+            if (claim.holder() == holder ? !places.uses(claim) : hasLease && claim.expired()) {
                 long since = firstSeenNanos.getOrDefault(claim, nowNanos);
                 if (nowNanos - since < CONFIRMATION_DELAY.toNanos()) {
                     seen.put(claim, since);
@@ -51,12 +65,14 @@ final class Orphans {
     }
 
     private Operation.Fail release(JobSurvey.Claim claim) {
-        boolean counts = !places.hasIssued(claim) && !claim.error().equals(UNFINISHED);
+        boolean mayHaveRun = !places.hasIssued(claim);
+        boolean wasSuspect = isSuspect(claim.error());
+        String mark = wasSuspect ? UNFINISHED_AGAIN : UNFINISHED;
         var failure = new Settlement.Failed(
                 claim.number(),
-                claim.attempts() + (counts ? 1 : 0),
+                claim.attempts() + (mayHaveRun && !wasSuspect ? 1 : 0),
                 Optional.of(Instant.EPOCH),
-                counts ? UNFINISHED : claim.error());
+                mayHaveRun ? mark : claim.error());
         return new Operation.Fail(claim.token(), failure, false);
     }
 }

@@ -1,115 +1,112 @@
 package dev.pando.entities.internal.job;
 
-import dev.pando.JobOptions;
 import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.Gate;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Operation.Claim.Demand;
+import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.IntSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /// Counts the jobs that one runner has, and decides what it claims next. One claim is open at a time. It does no I/O.
 /// Thread-safe.
 final class Places {
 
-    /// For a class without a limit.
-    private static final int DEFAULT_PLACES = 256;
+    private record Attempt(long number, long claim) {
 
-    private static final long QUEUE_BYTES_MAX = 32 << 20;
-
-    private static final class Queue {
-        int running;
-        long bytes;
-        boolean mayHaveJobs;
+        static Attempt of(ClaimedJob job) {
+            return new Attempt(job.item().number(), job.claim());
+        }
     }
 
-    private record Attempt(long number, long claim) {}
+    private record Claimed(long openedNanos, Optional<Gate.Rate> rate) {}
 
-    private final Function<String, JobOptions> optionsOf;
+    private final Queues classes;
     private final Duration shutdownTimeout;
-    private final SortedMap<String, Queue> queues = new TreeMap<>();
-    private final Set<Attempt> running = new HashSet<>();
+    private final SortedMap<String, ClassPlaces> queues = new TreeMap<>();
+    private final Map<Attempt, Claimed> running = new HashMap<>();
     private final long firstToken;
     private long nextToken;
     private long firstValidToken;
     private Optional<Operation.Claim> open = Optional.empty();
+    private long openedNanos;
     private OptionalLong closedNanos = OptionalLong.empty();
 
     /// @param firstToken random, so that the claims of two runners differ
-    Places(Function<String, JobOptions> optionsOf, Duration shutdownTimeout, long firstToken) {
-        this.optionsOf = optionsOf;
+    Places(Queues classes, Duration shutdownTimeout, long firstToken) {
+        this.classes = classes;
         this.shutdownTimeout = shutdownTimeout;
         this.firstToken = firstToken;
         this.nextToken = firstToken;
     }
 
     synchronized void available(String name) {
-        queue(name).mayHaveJobs = true;
+        queue(name).available();
+    }
+
+    synchronized void slotDue(String name) {
+        queue(name).slotDue();
+    }
+
+    synchronized void surveyed(JobSurvey survey) {
+        queues.values().forEach(queue -> queue.surveyed(JobSurvey.Head.NONE));
+        survey.queues().forEach(found -> queue(found.name()).surveyed(found.head()));
     }
 
     /// Opens a claim for the free places of the queues that may have jobs.
-    synchronized Optional<Operation.Claim> nextClaim(Instant now) {
+    synchronized Optional<Operation.Claim> nextClaim(Instant now, long nowNanos) {
         if (open.isPresent() || closedNanos.isPresent()) {
             return Optional.empty();
         }
         List<Demand> demands = new ArrayList<>();
-        queues.forEach((name, queue) -> {
-            JobOptions options = optionsOf.apply(name);
-            int free = options.concurrency().orElse(DEFAULT_PLACES) - queue.running;
-            if (queue.mayHaveJobs && free > 0 && queue.bytes < QUEUE_BYTES_MAX) {
-                queue.mayHaveJobs = false;
-                demands.add(new Demand(name, free, options.concurrency(), latestEnd(options, now)));
-            }
-        });
+        queues.values().forEach(queue -> queue.nextDemand(now).ifPresent(demands::add));
         if (!demands.isEmpty()) {
             open = Optional.of(new Operation.Claim(nextToken++, demands));
+            openedNanos = nowNanos;
         }
         return open;
     }
 
-    /// See [Demand#until].
-    static Instant latestEnd(JobOptions options, Instant start) {
-        return start.plus(options.timeout()).plus(Operation.Claim.GRACE);
-    }
-
-    /// Ends the open claim.
-    synchronized void claimed(List<ClaimedJob> jobs) {
+    /// Ends the open claim. A queue with a wait claims again after that, or after [#slotDue] if the clock is set back.
+    synchronized void claimed(Result.Claimed result, Instant now) {
         for (Demand demand : open.orElseThrow().demands()) {
-            IntSummaryStatistics sizes = jobs.stream()
+            List<ClaimedJob> jobs = result.jobs().stream()
                     .filter(job -> job.queue().equals(demand.queue()))
-                    .mapToInt(job -> job.item().payload().length)
-                    .summaryStatistics();
-            Queue queue = queue(demand.queue());
-            queue.running += (int) sizes.getCount();
-            queue.bytes += sizes.getSum();
-            queue.mayHaveJobs |= sizes.getCount() == demand.places() || sizes.getSum() >= Operation.Load.BYTES_MAX;
+                    .toList();
+            queue(demand.queue())
+                    .claimed(
+                            demand,
+                            jobs,
+                            Optional.ofNullable(result.waits().get(demand.queue()))
+                                    .map(now::plus));
+            jobs.forEach(job -> running.put(Attempt.of(job), new Claimed(openedNanos, demand.rate())));
         }
-        jobs.forEach(job -> running.add(new Attempt(job.item().number(), job.claim())));
         open = Optional.empty();
     }
 
+    /// Whether a start at this time keeps the rate of the job's class.
+    synchronized boolean mayStart(ClaimedJob job, long nowNanos) {
+        return running.get(Attempt.of(job)) instanceof Claimed(long opened, Optional<Gate.Rate> rate)
+                && (rate.isEmpty() || queue(job.queue()).tolerance.admits(rate.get(), nowNanos - opened));
+    }
+
     synchronized void ended(ClaimedJob job) {
-        running.remove(new Attempt(job.item().number(), job.claim()));
-        Queue queue = queue(job.queue());
-        queue.running--;
-        queue.bytes -= job.item().payload().length;
-        // The last claim may have met the limit.
-        queue.mayHaveJobs |= optionsOf.apply(job.queue()).concurrency().isPresent();
+        running.remove(Attempt.of(job));
+        queue(job.queue()).ended(job);
     }
 
     /// Whether the job runs under this claim, or may be about to.
     synchronized boolean uses(JobSurvey.Claim claim) {
-        return running.contains(new Attempt(claim.number(), claim.token()))
+        return running.containsKey(new Attempt(claim.number(), claim.token()))
                 || open.filter(own -> own.token() == claim.token()).isPresent();
     }
 
@@ -142,7 +139,7 @@ final class Places {
                 : shutdownTimeout.toNanos() - (nowNanos - closedNanos.getAsLong());
     }
 
-    private Queue queue(String name) {
-        return queues.computeIfAbsent(name, _ -> new Queue());
+    private ClassPlaces queue(String name) {
+        return queues.computeIfAbsent(name, _ -> new ClassPlaces(name, classes));
     }
 }

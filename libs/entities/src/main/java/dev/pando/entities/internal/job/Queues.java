@@ -46,8 +46,17 @@ record Queues(Environment environment, Builds builds) {
                 ? settings.byQueue().values().stream()
                         .min(Comparator.comparingInt(
                                 options -> options.concurrency().orElse(Integer.MAX_VALUE)))
+                        .filter(lowest -> lowest.concurrency().isPresent())
+                        .map(lowest -> settings.defaults()
+                                .timeout(lowest.timeout())
+                                .concurrency(lowest.concurrency().getAsInt()))
                         .orElse(settings.defaults())
                 : settings.of(current(queue).orElse(queue));
+    }
+
+    /// The name of a class's rate and pause, which a rename of its entity does not change. This is a stored format.
+    String gateOf(String queue) {
+        return StoredText.escape(canonical(queue));
     }
 
     private String canonical(String queue) {

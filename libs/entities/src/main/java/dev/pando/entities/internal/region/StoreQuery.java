@@ -63,6 +63,9 @@ public sealed interface StoreQuery {
     @Requires(Feature.ENTITY_SUPPORT)
     record RetryCause(DeadLetterCauses.Cause cause) implements StoreQuery {}
 
+    @Requires(Feature.JOB_PAUSES)
+    record PauseJobs(String queue, boolean paused) implements StoreQuery {}
+
     sealed interface Result {}
 
     @WireName("dev.pando.entities.internal.HomeQuery$IdPage")
@@ -105,8 +108,19 @@ public sealed interface StoreQuery {
     /// The jobs or actions of one class.
     ///
     /// @param waiting counted up to the limit of the query
+    /// @param waitMillis for how long the next one has waited to start
     @Requires(Feature.ENTITY_SUPPORT)
-    record JobQueue(String name, int waiting, int running) {}
+    record JobQueue(String name, int waiting, int running, boolean paused, long waitMillis) {
+
+        public JobQueue plus(JobQueue other) {
+            return new JobQueue(
+                    name,
+                    waiting + other.waiting,
+                    running + other.running,
+                    paused || other.paused,
+                    Math.max(waitMillis, other.waitMillis));
+        }
+    }
 
     @Requires(Feature.ENTITY_SUPPORT)
     record CauseRetried(DeadLetterCauses.Retried retried) implements Result {}
@@ -139,6 +153,10 @@ public sealed interface StoreQuery {
                     new Waiting(jobQueues(group, jobsMax), new DeadLetterCauses(group).groups());
                 case RetryCause(DeadLetterCauses.Cause cause) ->
                     new CauseRetried(new DeadLetterCauses(group).retry(cause));
+                case PauseJobs(String queue, boolean paused) -> {
+                    group.jobs().setPaused(queue, paused);
+                    yield new Changed(true);
+                }
             };
         } catch (StateStoreException e) {
             return new Failed(String.valueOf(e.getMessage()));
@@ -156,12 +174,21 @@ public sealed interface StoreQuery {
     }
 
     private static List<JobQueue> jobQueues(ShardGroup group, int jobsMax) {
-        JobSurvey survey = group.database().store().jobs(group.environment().now(), jobsMax);
+        JobSurvey survey =
+                group.database().store().jobs().survey(group.environment().now(), jobsMax);
         Map<String, Integer> waiting = new TreeMap<>();
+        group.environment().kinds().jobs().queues().stream()
+                .filter(queue -> group.jobs().isPaused(queue, survey))
+                .forEach(queue -> waiting.put(queue, 0));
         survey.claims().forEach(claim -> waiting.put(claim.queue(), 0));
         survey.queues().forEach(queue -> waiting.put(queue.name(), queue.size()));
         return waiting.entrySet().stream()
-                .map(queue -> new JobQueue(queue.getKey(), queue.getValue(), survey.running(queue.getKey())))
+                .map(queue -> new JobQueue(
+                        queue.getKey(),
+                        queue.getValue(),
+                        survey.running(queue.getKey()),
+                        group.jobs().isPaused(queue.getKey(), survey),
+                        group.jobs().lateness(queue.getKey()).toMillis()))
                 .toList();
     }
 

@@ -180,6 +180,7 @@ public final class ShardGroup {
     /// Notes that an operator drains or undrains this node, so that [Maintenance] does not undo a drain.
     public void setDrainedByOperator(boolean drained) {
         drainedByOperator = drained;
+        jobs.setDrained(drained);
     }
 
     boolean isDrainedByOperator() {

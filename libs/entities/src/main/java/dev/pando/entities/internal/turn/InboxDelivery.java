@@ -102,7 +102,8 @@ final class InboxDelivery {
             entity.pending().settled.add(dead.get());
             return Next.RELOAD;
         }
-        Optional<Quarantine.Permit> permit = attempts.quarantine().tryEnter(attempts.isLast(item));
+        Optional<Quarantine.Permit> permit = attempts.quarantine()
+                .tryEnter(attempts.isLast(item) ? Quarantine.Company.NONE : Quarantine.Company.EARLY_ATTEMPTS);
         if (permit.isEmpty()) {
             return Next.WAIT;
         }

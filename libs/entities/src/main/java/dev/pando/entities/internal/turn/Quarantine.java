@@ -14,6 +14,13 @@ public final class Quarantine {
     /// A suspect that hangs must not hold up the others.
     private static final Duration PERMIT_LIFETIME = Duration.ofSeconds(10);
 
+    /// The suspects beside which one may run.
+    public enum Company {
+        EARLY_ATTEMPTS,
+        LAST_ATTEMPTS,
+        NONE
+    }
+
     public final class Permit implements AutoCloseable {
         private final long endNanos = nanos.getAsLong() + PERMIT_LIFETIME.toNanos();
 
@@ -30,21 +37,21 @@ public final class Quarantine {
     /// Oldest first.
     private final SequencedSet<Permit> running = new LinkedHashSet<>();
 
-    private boolean exclusive;
+    private Company present = Company.NONE;
 
     public Quarantine(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
     /// Empty if the suspect has to wait.
-    public synchronized Optional<Permit> tryEnter(boolean alone) {
+    public synchronized Optional<Permit> tryEnter(Company company) {
         while (!running.isEmpty() && nanos.getAsLong() - running.getFirst().endNanos >= 0) {
             running.removeFirst();
         }
-        if (!running.isEmpty() && (alone || exclusive)) {
+        if (!running.isEmpty() && (company == Company.NONE || company != present)) {
             return Optional.empty();
         }
-        exclusive = alone;
+        present = company;
         var permit = new Permit();
         running.add(permit);
         return Optional.of(permit);

@@ -4,4 +4,5 @@ package dev.pando.sql.internal.entities;
 ///
 /// @param claim the token of the [Operation.Claim]
 /// @param error of the last failed attempt; empty if there is none
-public record ClaimedJob(Key entity, String queue, Item item, long claim, String error) {}
+/// @param isRetry whether it has waited among the retries
+public record ClaimedJob(Key entity, String queue, Item item, long claim, String error, boolean isRetry) {}

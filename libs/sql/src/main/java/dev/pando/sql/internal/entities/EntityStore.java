@@ -40,6 +40,8 @@ public interface EntityStore extends AutoCloseable {
 
     AdminStore admin();
 
+    JobStore jobs();
+
     /// Stores the number of shards unless one is stored, and returns the stored number. Many nodes may call this
     /// at once.
     int shards(int proposed);
@@ -73,11 +75,6 @@ public interface EntityStore extends AutoCloseable {
     /// @param next empty on the last page
     /// @param first where the page has met its first due item, of whichever holder; empty if it has met none
     record DuePage(List<Key> entities, Optional<Position> next, Optional<Instant> first) {}
-
-    /// Describes the jobs and actions. The work grows with those that run, and not with those that wait.
-    ///
-    /// @param sizeMax up to which it counts each queue; 0 not to count
-    JobSurvey jobs(Instant now, int sizeMax);
 
     /// Lets a transaction of the application store messages. They take no lock on a shard.
     ///

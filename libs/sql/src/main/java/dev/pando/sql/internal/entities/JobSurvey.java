@@ -3,12 +3,24 @@ package dev.pando.sql.internal.entities;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The jobs and actions of a store, without dead letters.
 ///
 /// @param queues those with unclaimed jobs
 /// @param claims of all holders
-public record JobSurvey(List<Queue> queues, List<Claim> claims) {
+/// @param paused the names of the [Gate]s that an operator has closed
+/// @param complete see [JobStore#poll]
+public record JobSurvey(List<Queue> queues, List<Claim> claims, Set<String> paused, boolean complete) {
+
+    /// Where the available jobs of a queue begin.
+    ///
+    /// @param number of the first new job
+    /// @param retryMicros the time of the first retry
+    public record Head(long number, long retryMicros) {
+
+        public static final Head NONE = new Head(Long.MAX_VALUE, Long.MAX_VALUE);
+    }
 
     /// The unclaimed jobs of one class.
     ///
@@ -17,7 +29,8 @@ public record JobSurvey(List<Queue> queues, List<Claim> claims) {
     /// @param isJob whether that one is a job, and not an action
     /// @param availableSince for how long one has been waiting for a place; empty if all wait for their retries
     /// @param size counted up to the limit of the survey
-    public record Queue(String name, String kind, boolean isJob, Optional<Instant> availableSince, int size) {}
+    public record Queue(
+            String name, String kind, boolean isJob, Optional<Instant> availableSince, int size, Head head) {}
 
     /// The claim of one job.
     ///

@@ -142,8 +142,8 @@ public sealed interface Operation {
         }
     }
 
-    /// Takes available jobs and actions: first the retries that are due, and then new ones by number. It follows the
-    /// changes of its transaction, which has at most one claim. It never waits for a lock. Gives [Result.Claimed].
+    /// Takes available jobs and actions: due retries by their times, and new ones by number. It follows the changes of
+    /// its transaction, which has at most one claim. It never waits for a lock. Gives [Result.Claimed].
     ///
     /// A claim lasts until a [Finish] or a [Fail].
     ///
@@ -155,9 +155,20 @@ public sealed interface Operation {
 
         /// What a holder can take of one queue. It gets no further job once it has [Load#BYTES_MAX] of them.
         ///
+        /// @param gate the name of its class's [Gate], which the queues of a renamed class share
+        /// @param retryLead by how many places retries are ahead of new jobs. The claim evens that out
         /// @param concurrency limits the claimed jobs of all holders together
         /// @param until when release 0.3, which knows no claims, may run a claimed action
-        public record Demand(String queue, int places, OptionalInt concurrency, Instant until) {}
+        /// @param head of the last survey. Without it, a claim may miss a job behind earlier claims
+        public record Demand(
+                String queue,
+                String gate,
+                int places,
+                int retryLead,
+                OptionalInt concurrency,
+                Optional<Gate.Rate> rate,
+                Instant until,
+                JobSurvey.Head head) {}
     }
 
     /// Deletes a job or an action and, only if it was still there, stores its outcome as a message. So the first

@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.entities;
 
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -15,7 +16,13 @@ public sealed interface Result {
     /// As [Done], with the messages that the operation's [Peek]s have found. There is at least one.
     record Peeked(Map<Key, Item> messages) implements Result {}
 
-    record Claimed(List<ClaimedJob> jobs) implements Result {}
+    /// The jobs that a claim has taken.
+    ///
+    /// @param waits for each queue that has used up the slots of its rate, the time until the next one
+    record Claimed(List<ClaimedJob> jobs, Map<String, Duration> waits) implements Result {
+
+        public static final Claimed NOTHING = new Claimed(List.of(), Map.of());
+    }
 
     /// The shard has another token.
     record Fenced() implements Result {}

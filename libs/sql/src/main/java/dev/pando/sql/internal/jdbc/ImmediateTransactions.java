@@ -6,6 +6,7 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ public final class ImmediateTransactions {
 
     /// The connection that has the write lock of each file.
     private static final Map<String, ImmediateTransactions> WRITERS = new ConcurrentHashMap<>();
+
+    private static final Pattern SCRIPT_OR_PRAGMA = Pattern.compile("(?i);\\s*\\S|^\\s*pragma");
 
     private final Connection connection;
     private final Connection proxy;
@@ -96,8 +99,19 @@ public final class ImmediateTransactions {
     private @Nullable Object onStatement(Proxies.Call call) throws Throwable {
         if (call.name().startsWith("execute")) {
             begin();
+            if (enabled && connection.getAutoCommit() && isSingleStatement(call)) {
+                return locks.inTurn(Session.NETWORK_TIMEOUT, call);
+            }
         }
         return call.name().equals("getConnection") ? proxy : call.proceed();
+    }
+
+    /// A batch or a script may have committed a part of its work when it meets a lock, and so cannot be repeated. A
+    /// pragma may be about the busy handler itself.
+    private static boolean isSingleStatement(Proxies.Call call) {
+        return !call.name().endsWith("Batch")
+                && !(call.firstArgument() instanceof String sql
+                        && SCRIPT_OR_PRAGMA.matcher(sql).find());
     }
 
     private void begin() throws SQLException {

@@ -11,12 +11,18 @@ import java.sql.SQLNonTransientException;
 import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /// Waits for the locks of a SQLite file that several JVMs share.
 ///
@@ -48,6 +54,10 @@ public final class SqliteLocks {
     private static final String UNAVAILABLE = "57000";
 
     public static final String NO_DATABASE = "3D000";
+
+    /// Unlike a stale snapshot, these end if a statement waits.
+    private static final Set<SQLiteErrorCode> LOCKED =
+            Set.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_BUSY_RECOVERY);
 
     /// The size of each log that a reader has kept from being truncated, at the last attempt.
     private static final Map<Path, Long> BLOCKED_LOGS = new ConcurrentHashMap<>();
@@ -115,7 +125,8 @@ public final class SqliteLocks {
         Sql.execute(connection, "commit");
         boolean begun = false;
         try {
-            awaitWithoutBusyHandler(timeout, () -> beginInTurn(Deadline.after(timeout)));
+            awaitWithoutBusyHandler(
+                    timeout, () -> writeInTurn(Deadline.after(timeout), () -> tryTo("begin immediate")));
             begun = true;
         } finally {
             if (!begun) {
@@ -124,7 +135,8 @@ public final class SqliteLocks {
         }
     }
 
-    private boolean beginInTurn(Deadline deadline) throws IOException, SQLException, InterruptedException {
+    private boolean writeInTurn(Deadline deadline, Deadline.Attempt write)
+            throws IOException, SQLException, InterruptedException {
         requireSameFiles();
         try (var turnstile = new LockFile(file, "-writer.lock")) {
             if (!turnstile.awaitTurn(deadline.left())) {
@@ -132,8 +144,30 @@ public final class SqliteLocks {
             }
             var _ = turnstile.lock(TURNSTILE_TIMEOUT);
             limitLog();
-            return deadline.poll(() -> tryTo("begin immediate"));
+            return deadline.poll(write);
         }
+    }
+
+    /// Runs a statement in auto-commit mode. If it meets the write lock, it queues as a transaction does.
+    @Nullable
+    Object inTurn(Duration timeout, Proxies.Call statement) throws SQLException {
+        List<@Nullable Object> result = new ArrayList<>(1);
+        Deadline.Attempt attempt = () -> {
+            try {
+                return result.add(statement.proceed());
+            } catch (SQLException e) {
+                if (e instanceof SQLiteException refusal && LOCKED.contains(refusal.getResultCode())) {
+                    return false;
+                }
+                throw e;
+            } catch (RuntimeException | Error e) {
+                throw e;
+            } catch (Throwable e) {
+                throw new SQLException(e);
+            }
+        };
+        awaitWithoutBusyHandler(timeout, () -> attempt.succeeds() || writeInTurn(Deadline.after(timeout), attempt));
+        return result.getFirst();
     }
 
     private void requireSameFiles() throws IOException, SQLException {

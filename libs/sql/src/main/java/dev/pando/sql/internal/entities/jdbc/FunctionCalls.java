@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One query that calls several functions of PostgreSQL with the same result type. Its text contains no values, so
-/// the server can keep its plan.
+/// Queries that each call several functions of PostgreSQL with the same result type. Their text contains no values, so
+/// the server can keep their plans.
 final class FunctionCalls {
 
     /// An argument in SQL, with a value for each of its placeholders.
@@ -20,8 +20,9 @@ final class FunctionCalls {
         int bind(PreparedStatement statement, int first) throws SQLException;
     }
 
-    private final List<String> calls = new ArrayList<>();
+    private final StringBuilder text = new StringBuilder();
     private final List<Parameters> parameters = new ArrayList<>();
+    private String separator = "";
 
     /// @param scalars the first arguments, as values or [Expression]s
     /// @param lists empty ones are left out, so their arguments need defaults
@@ -38,7 +39,13 @@ final class FunctionCalls {
                 parameters.add(list::bind);
             }
         }
-        calls.add("select * from " + function + "(" + String.join(", ", arguments) + ")");
+        text.append(separator).append("select * from " + function + "(" + String.join(", ", arguments) + ")");
+        separator = " union all ";
+    }
+
+    /// The next call begins another query.
+    void nextStatement() {
+        separator = "; ";
     }
 
     private void addValue(Object value) {
@@ -56,7 +63,7 @@ final class FunctionCalls {
     }
 
     String query() {
-        return String.join(" union all ", calls);
+        return text.toString();
     }
 
     void bind(PreparedStatement statement) throws SQLException {

@@ -5,7 +5,7 @@ import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.Checkpoint;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
-import dev.pando.sql.internal.entities.JobSurvey;
+import dev.pando.sql.internal.entities.JobStore;
 import dev.pando.sql.internal.entities.MembershipStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
@@ -27,6 +27,7 @@ public final class JdbcEntityStore implements EntityStore {
     private final Lazy<ClusterDatabase> database;
     private final MembershipStore membership;
     private final AdminStore admin;
+    private final JobStore jobs;
     private volatile InboxFloors floors = new InboxFloors();
 
     JdbcEntityStore(ClusterDatabase opened) {
@@ -37,6 +38,7 @@ public final class JdbcEntityStore implements EntityStore {
         this.database = database;
         this.membership = new JdbcMembershipStore(database);
         this.admin = new JdbcAdminStore(database);
+        this.jobs = new JdbcJobStore(database);
     }
 
     /// Creates the tables if they are missing. Many nodes may call this at once.
@@ -70,6 +72,11 @@ public final class JdbcEntityStore implements EntityStore {
     @Override
     public AdminStore admin() {
         return admin;
+    }
+
+    @Override
+    public JobStore jobs() {
+        return jobs;
     }
 
     @Override
@@ -166,12 +173,6 @@ public final class JdbcEntityStore implements EntityStore {
             });
         }
         return found.page();
-    }
-
-    @Override
-    public JobSurvey jobs(Instant now, int sizeMax) {
-        return database()
-                .run(Mode.READ, (sql, cluster) -> new JobTable(sql, cluster).survey(Columns.micros(now), sizeMax));
     }
 
     @Override

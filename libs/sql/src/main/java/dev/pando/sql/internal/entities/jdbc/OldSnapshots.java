@@ -27,6 +27,10 @@ record OldSnapshots(Statements sql) {
         """;
 
     Optional<String> oldest() throws SQLException {
+        return olderThan(TRANSACTIONS_MAX);
+    }
+
+    Optional<String> olderThan(int transactions) throws SQLException {
         if (!sql.first(MAY_READ, row -> row.getBoolean(1)).orElseThrow()) {
             return Optional.empty();
         }
@@ -38,7 +42,7 @@ record OldSnapshots(Statements sql) {
                         row.getInt(1),
                         row.getString(2),
                         row.getString(3),
-                        TRANSACTIONS_MAX),
-                TRANSACTIONS_MAX);
+                        transactions),
+                transactions);
     }
 }

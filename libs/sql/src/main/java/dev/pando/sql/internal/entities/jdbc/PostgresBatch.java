@@ -5,7 +5,6 @@ import static dev.pando.sql.internal.entities.Operation.Load.ITEMS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.Changes;
-import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
@@ -131,7 +130,7 @@ final class PostgresBatch {
         final Map<Integer, byte[]> answers = new HashMap<>();
         final Map<Integer, Result> moves = new HashMap<>();
         final Map<Integer, Peek> peeks = new HashMap<>();
-        final List<ClaimedJob> claimed = new ArrayList<>();
+        Result claimed = Result.Claimed.NOTHING;
 
         Peek peek(int position) {
             return peeks.computeIfAbsent(position, _ -> new Peek());
@@ -196,7 +195,7 @@ final class PostgresBatch {
             }
             case Operation.Claim claim -> {
                 jobs.add(claim);
-                yield output -> new Result.Claimed(output.claimed);
+                yield output -> output.claimed;
             }
             case Operation.Acquire(int shard, long above) -> move(moves.add(shard, true, above));
             case Operation.Release(int shard) -> move(moves.add(shard, false, 0L));
@@ -319,6 +318,7 @@ final class PostgresBatch {
                     read(row, output);
                 }
             }
+            output.claimed = jobs.readClaim(statement);
         } catch (SQLException e) {
             Result refusal = refusal(e).orElseThrow(() -> e);
             connection.rollback();
@@ -366,9 +366,10 @@ final class PostgresBatch {
         calls.addIfUsed("pando_entity_add_items", List.of(cluster), items);
         calls.addIfUsed("pando_entity_erase", List.of(), erasures, erasedOutcomes, erasedAnswers);
         calls.addIfUsed("pando_entity_write_answers", List.of(cluster, now), answers);
-        jobs.addCalls(calls, holder, now);
+        jobs.addCalls(calls, now);
         calls.addIfUsed("pando_entity_peek_items", List.of(now, Peek.ITEMS_MAX, Peek.BYTES_MAX), peeks, peekMarks);
         calls.addIfUsed("pando_entity_move", List.of(cluster, holder.id()), moves);
+        jobs.addClaim(calls, holder, now);
         return calls;
     }
 
@@ -413,7 +414,6 @@ final class PostgresBatch {
             case "peeked message" -> output.peek(position).addMessage(item(row));
             case "peeked unrelated" -> output.peek(position).addUnrelated();
             case "peeked obstacle" -> output.peek(position).addObstacle();
-            case "claimed" -> output.claimed.add(jobs.claimed(row));
             case "answer" -> output.answers.put(position, row.getBytes("content"));
             case "acquired", "taken over" ->
                 output.moves.put(

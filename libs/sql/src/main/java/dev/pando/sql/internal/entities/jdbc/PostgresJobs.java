@@ -4,15 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pando.sql.internal.entities.ClaimedJob;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
+import dev.pando.sql.internal.entities.Gate;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Operation.Claim.Demand;
+import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.HexFormat;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// The operations on jobs and actions in one [PostgresBatch].
 final class PostgresJobs {
@@ -21,8 +28,19 @@ final class PostgresJobs {
             new ArrayArguments("job", "nr int8", "id text", "sender text", "digest bytea", "outcome bytea");
     private final ArrayArguments failures = new ArrayArguments(
             "failure", "nr int8", "claim int8", "attempts int4", "until int8", "error bytea", "keeps_claim bool");
-    private final ArrayArguments demands =
-            new ArrayArguments("demand", "queue text", "places int4", "concurrency int4", "until int8");
+    private final ArrayArguments demands = new ArrayArguments(
+            "demand",
+            "queue text",
+            "gate text",
+            "places int4",
+            "retry_lead int4",
+            "concurrency int4",
+            "starts int4",
+            "period int8",
+            "tolerance int8",
+            "until int8",
+            "head_nr int8",
+            "head_wake_at int8");
     private final int cluster;
     private Operation.Claim claim = new Operation.Claim(0, List.of());
 
@@ -57,7 +75,18 @@ final class PostgresJobs {
         for (Demand demand : only.demands()) {
             Integer concurrency =
                     demand.concurrency().isPresent() ? demand.concurrency().getAsInt() : null;
-            demands.add(demand.queue(), demand.places(), concurrency, Columns.micros(demand.until()));
+            demands.add(
+                    demand.queue(),
+                    demand.gate(),
+                    demand.places(),
+                    demand.retryLead(),
+                    concurrency,
+                    demand.rate().map(Gate.Rate::starts).orElse(null),
+                    demand.rate().map(Gate.Rate::period).orElse(null),
+                    demand.rate().map(Gate.Rate::tolerance).orElse(null),
+                    Columns.micros(demand.until()),
+                    demand.head().number(),
+                    demand.head().retryMicros());
         }
     }
 
@@ -65,30 +94,62 @@ final class PostgresJobs {
         return !finished.isEmpty() || !failures.isEmpty();
     }
 
-    void addCalls(FunctionCalls calls, Holder holder, long now) {
+    void addCalls(FunctionCalls calls, long now) {
         calls.addIfUsed("pando_entity_finish_jobs", List.of(now), finished);
         calls.addIfUsed("pando_entity_fail_jobs", List.of(now), failures);
-        calls.addIfUsed(
-                "pando_entity_claim_jobs",
-                List.of(cluster, holder.id(), claim.token(), now, Operation.Load.BYTES_MAX),
-                demands);
     }
 
-    /// Reads a row of `pando_entity_claim_jobs`.
-    ClaimedJob claimed(ResultSet row) throws SQLException {
-        String[] texts = row.getString("name").split("\t", -1);
+    /// The claim has a result type of its own, and so is a further statement. Its arguments are small, so the server
+    /// can take them while it still sends earlier results.
+    void addClaim(FunctionCalls calls, Holder holder, long now) {
+        if (!demands.isEmpty()) {
+            calls.nextStatement();
+            calls.add(
+                    "pando_entity_start_jobs",
+                    List.of(
+                            cluster,
+                            holder.id(),
+                            claim.token(),
+                            now,
+                            Operation.Load.BYTES_MAX,
+                            Columns.micros(QueueCursors.LAG)),
+                    demands);
+        }
+    }
+
+    /// Reads the statement's next result, if the batch has a claim.
+    Result.Claimed readClaim(Statement statement) throws SQLException {
+        List<ClaimedJob> jobs = new ArrayList<>();
+        Map<String, Duration> waits = new TreeMap<>();
+        if (!demands.isEmpty() && statement.getMoreResults()) {
+            try (ResultSet row = statement.getResultSet()) {
+                while (row.next()) {
+                    String queue = claim.demands().get(row.getInt("n") - 1).queue();
+                    if (row.getObject("wait") instanceof Long micros) {
+                        waits.put(queue, Duration.of(micros, ChronoUnit.MICROS));
+                    } else {
+                        jobs.add(job(queue, row));
+                    }
+                }
+            }
+        }
+        return new Result.Claimed(jobs, waits);
+    }
+
+    private ClaimedJob job(String queue, ResultSet row) throws SQLException {
         return new ClaimedJob(
-                new Key(row.getInt("type"), texts[0], texts[1]),
-                claim.demands().get(row.getInt("n") - 1).queue(),
+                new Key(row.getInt("shard"), row.getString("kind"), row.getString("id")),
+                queue,
                 new Item(
                         row.getLong("nr"),
                         Item.Type.ACTION,
-                        texts[2],
-                        Columns.instant(row.getLong("at")),
-                        row.getBytes("content"),
+                        row.getString("job_id"),
+                        Columns.instant(row.getLong("due_at")),
+                        row.getBytes("payload"),
                         row.getInt("attempts"),
-                        Columns.text(HexFormat.of().parseHex(texts[3]))),
+                        Columns.text(row.getBytes("trace"))),
                 claim.token(),
-                Columns.text(row.getBytes("header")));
+                Columns.text(row.getBytes("error")),
+                row.getBoolean("is_retry"));
     }
 }

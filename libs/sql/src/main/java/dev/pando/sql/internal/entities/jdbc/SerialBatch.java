@@ -68,7 +68,7 @@ final class SerialBatch {
             } else if (operations.get(i) instanceof Operation.Release(int shard)) {
                 shards.release(holder, shard);
             } else if (operations.get(i) instanceof Operation.Claim claim) {
-                results.set(i, new Result.Claimed(jobs.claim(holder, claim, now)));
+                results.set(i, jobs.claim(holder, claim, now));
             } else if (results.get(i) instanceof Result.Done) {
                 results.set(i, peek(operations.get(i)));
             }

@@ -1,0 +1,63 @@
+package dev.pando.sql.internal.entities;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+
+/*
+ * Problem.   No period may have more starts than the rate allows, on all nodes together. But a job starts some time
+ *            after its claim, so delays could push the starts of two periods into one.
+ * Approach.  Each start takes a slot on the database's clock, as in the generic cell rate algorithm. A claim takes only
+ *            slots of the last `tolerance`, and its node starts the jobs within `tolerance` or not at all. The slots of
+ *            a period are spread over the period and a slack of twice the tolerance. A slow node raises the slack at
+ *            once. Whatever lowers it again is added to the next gap.
+ * Invariant. With a rate of n, the nth slot after a job's own is more than a period after the latest start of that job.
+ */
+
+/// When a class of jobs may start its next one. Times are in microseconds. On PostgreSQL, `pando_entity_start_jobs`
+/// does the same.
+///
+/// @param spacing the period divided by the starts, which shows that a deployment has changed the rate
+public record Gate(boolean paused, long claimedAt, long nextSlot, long spacing, long slack) {
+
+    public static final Gate OPEN = new Gate(false, 0, 0, 0, 0);
+
+    /// At most so many starts in any period.
+    ///
+    /// @param tolerance from before the claim to the latest start of its jobs
+    public record Rate(int starts, long period, long tolerance) {}
+
+    public Gate withPaused(boolean isPaused) {
+        return new Gate(isPaused, claimedAt, nextSlot, spacing, slack);
+    }
+
+    /// The gate as a claim finds it. Neither a clock that was set back nor a former rate keeps it closed.
+    public Gate at(long clock, Rate rate) {
+        long ownSpacing = rate.period() / rate.starts();
+        boolean sameRate = spacing == ownSpacing;
+        long next = claimedAt == 0 || claimedAt > clock + rate.period() ? 0 : nextSlot;
+        return new Gate(
+                paused,
+                clock,
+                Math.max(sameRate ? next : Math.min(next, claimedAt + ownSpacing), clock - rate.tolerance()),
+                ownSpacing,
+                Math.max(sameRate ? slack : 0, 2 * rate.tolerance()));
+    }
+
+    /// How many jobs that claim may take.
+    public int slots(Rate rate) {
+        return nextSlot > claimedAt ? 0 : (int) ((claimedAt - nextSlot) / step(rate) + 1);
+    }
+
+    public Gate after(int starts, Rate rate) {
+        long relief = (slack - 2 * rate.tolerance()) / rate.starts() * starts;
+        return new Gate(paused, claimedAt, nextSlot + step(rate) * starts + relief, spacing, slack - relief);
+    }
+
+    public Duration untilNextSlot() {
+        return Duration.of(nextSlot - claimedAt, ChronoUnit.MICROS);
+    }
+
+    private long step(Rate rate) {
+        return (rate.period() + slack) / rate.starts() + 1;
+    }
+}
