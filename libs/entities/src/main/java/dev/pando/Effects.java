@@ -126,7 +126,8 @@ public final class Effects<M> {
     /// [InMemoryEntity] cannot write.
     ///
     /// @param sql one statement, with a `?` for each parameter
-    /// @param parameters whatever the driver's `setObject` takes, an [Instant], or an enum for its name
+    /// @param parameters null, numbers, texts, bytes, times, UUIDs, enums for their names, or an `Optional` of one.
+    ///     A record, a collection or a duration fails the request
     public void write(String sql, @Nullable Object... parameters) {
         requireNonNull(parameters, "the parameters are null. For one SQL null, pass (Object) null");
         scope.add(new Effect.RunSql(Write.Statement.of(requireNonNull(sql, "sql"), parameters)));

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.postgresql.util.PGInterval;
 
 /// `effects().write` on real databases.
 @Timeout(120)
@@ -164,6 +165,19 @@ final class WritesTest {
                 }));
             }
             assertThat(shop.audit()).containsExactly("public", "on", "17");
+        }
+    }
+
+    @Test
+    void onlyPostgresTakesTheTypesOfItsDriver() throws Exception {
+        try (var postgres = new Shop(Product.POSTGRES, folder);
+                var sqlite = new Shop(Product.SQLITE, folder)) {
+            for (Object value : List.of(new int[] {1, 2}, new PGInterval("1 day"), Double.NaN)) {
+                postgres.call("ada", postgres.write(AUDIT, value));
+                assertThat(fails(Reason.FAILED, () -> sqlite.call("ada", sqlite.write(AUDIT, value))))
+                        .contains("parameter 1 is", AUDIT);
+            }
+            assertThat(postgres.audit()).containsExactly("{1,2}", "1 day", "NaN");
         }
     }
 

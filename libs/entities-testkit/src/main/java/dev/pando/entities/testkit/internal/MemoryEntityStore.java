@@ -148,6 +148,12 @@ public final class MemoryEntityStore implements EntityStore, MembershipStore, Ad
     }
 
     private Optional<Result> refusal(Operation.Writes application, List<Operation> operations) {
+        Optional<String> invalid = application.sql().stream()
+                .flatMap(write -> write.invalidParameter().stream())
+                .findFirst();
+        if (invalid.isPresent()) {
+            return Optional.of(new Result.WriteFailed(Result.WriteFailed.Reason.REFUSED, invalid.get()));
+        }
         if (application.sql().stream().anyMatch(refused)) {
             return Optional.of(new Result.WriteFailed(
                     Result.WriteFailed.Reason.REFUSED, "the simulated database refuses it (SQLState 23000)"));

@@ -15,6 +15,7 @@ import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Kinds;
 import dev.pando.entities.internal.base.Payloads;
 import dev.pando.entities.internal.base.Refusals;
+import dev.pando.sql.internal.entities.Write;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -82,6 +83,11 @@ public final class DryRun implements Transition.Destinations {
         Object copy = read(Payloads.write(node, request), new WireAccess.Argument(kind.type, Entity.class, 0));
         var received = new Transition.Request(copy, isCall, now);
         Changeset changes = unchecked(() -> new Transition(node, reader, this).apply(kind, entity, stored, received));
+        for (Write write : changes.writes()) {
+            write.invalidParameter().ifPresent(problem -> {
+                throw new IllegalArgumentException(problem);
+            });
+        }
         stored = changes.state();
         return changes;
     }

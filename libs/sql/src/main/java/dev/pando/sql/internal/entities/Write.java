@@ -1,13 +1,16 @@
 package dev.pando.sql.internal.entities;
 
 import dev.pando.sql.internal.jdbc.ApplicationSql;
+import dev.pando.sql.internal.jdbc.SqlParameters;
 import dev.pando.sql.internal.jdbc.SqlText;
 import java.sql.Connection;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// SQL of the application that commits with an entity's state. See [Operation.Writes].
@@ -15,6 +18,18 @@ public sealed interface Write {
 
     /// For all writes of one transaction.
     Duration TIMEOUT_MAX = ApplicationSql.TIMEOUT_MAX;
+
+    /// Why no database takes its parameters, in the words of a failed write. For the test kits, which run no SQL.
+    default Optional<String> invalidParameter() {
+        if (this instanceof Statement statement) {
+            try {
+                var _ = SqlParameters.POSTGRES.convert(statement.parameters());
+            } catch (SQLDataException e) {
+                return Optional.of(e.getMessage() + " (SQLState " + e.getSQLState() + ") in: " + statement.sql());
+            }
+        }
+        return Optional.empty();
+    }
 
     /// One statement.
     ///

@@ -4,6 +4,7 @@ import dev.pando.core.spi.Scheduler;
 import dev.pando.sql.SqlErrors;
 import dev.pando.sql.internal.jdbc.ApplicationSql.Failure;
 import dev.pando.sql.internal.jdbc.ApplicationSql.Reason;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
@@ -76,8 +77,11 @@ final class ApplicationTransaction {
 
     /// Empty after a [#failure]. Bad SQL costs no connection: an exhausted pool could not replace it.
     private <T> Optional<T> transact(Session session, Database.Work<T> last) throws SQLException {
+        Connection connection = session.product() == Product.SQLITE
+                ? SqliteFormat.prepare(session.connection(), SqliteFormat.CHECKED)
+                : session.connection();
         begin(session);
-        var lent = new LentConnection(session.connection());
+        var lent = new LentConnection(connection, session.product());
         try {
             runBody(session, lent);
             handOver(session, lent);

@@ -48,12 +48,15 @@ public final class ImmediateTransactions {
         });
     }
 
+    /// Also applies the file's [SqliteFormat].
     /// Returns a new connection of any other database as it is. Closes it on failure.
     public static Connection wrap(Connection connection) throws SQLException {
         try {
-            return Product.of(connection) == Product.SQLITE && !connection.isWrapperFor(ImmediateTransactions.class)
-                    ? new ImmediateTransactions(connection).proxy
-                    : connection;
+            if (Product.of(connection) != Product.SQLITE || connection.isWrapperFor(ImmediateTransactions.class)) {
+                return connection;
+            }
+            SqliteFormat.PORTABLE.applyIfEmpty(connection);
+            return new ImmediateTransactions(SqliteFormat.prepare(connection, SqliteFormat.PORTABLE)).proxy;
         } catch (SQLException | RuntimeException e) {
             connection.close();
             throw e;

@@ -26,6 +26,8 @@ final class LentConnection {
     private static final String INVALID_TERMINATION = "2D000";
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(1);
 
+    private final Connection connection;
+    private final Product product;
     private final Connection proxy;
     private final Set<Statement> open = ConcurrentHashMap.newKeySet();
 
@@ -36,7 +38,9 @@ final class LentConnection {
     private volatile @Nullable SQLException misuse;
     private volatile @Nullable SQLException lastError;
 
-    LentConnection(Connection connection) {
+    LentConnection(Connection connection, Product product) {
+        this.connection = connection;
+        this.product = product;
         this.proxy = Proxies.of(Connection.class, connection, this::onConnection);
     }
 
@@ -53,7 +57,8 @@ final class LentConnection {
         return Optional.ofNullable(lastError);
     }
 
-    /// Code that has tried to roll back, and has ignored the refusal, must not be committed.
+    /// Code that has tried to roll back, and has ignored the refusal, must not be committed. Neither must code that
+    /// has ignored an error with which SQLite has rolled back.
     void requireNoMisuse() throws SQLException {
         SQLException refusal = misuse;
         if (refusal != null) {
@@ -103,6 +108,9 @@ final class LentConnection {
             // After an error PostgreSQL refuses each statement, without repeating the cause.
             if (!ApplicationTransaction.isAborted(e)) {
                 lastError = (SQLException) SqlFailures.first(e);
+            }
+            if (product == Product.SQLITE && !revoked && SqliteControl.beginIfRolledBack(connection)) {
+                misuse = e;
             }
             throw e;
         } finally {

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import javax.sql.DataSource;
@@ -35,6 +36,10 @@ public record Migration(Scripts scripts) {
         if (source instanceof NodeDatabase node && node.hasMigrated(scripts)) {
             return;
         }
+        var _ = JtaIsolation.run(source, () -> migrate(source, baseline));
+    }
+
+    private Found migrate(DataSource source, IntSupplier baseline) {
         try {
             Found found = inspect(source);
             if (!found.isApplied()) {
@@ -48,6 +53,7 @@ public record Migration(Scripts scripts) {
             if (source instanceof NodeDatabase node) {
                 node.migrated(scripts, found.place(), found.isPooled());
             }
+            return found;
         } catch (SQLException e) {
             throw failure(e);
         }
@@ -55,6 +61,11 @@ public record Migration(Scripts scripts) {
 
     private void runEmbedded(ScriptRun pending, Product product) {
         try {
+            // A node of entities begins with one of these two groups.
+            if (product == Product.SQLITE
+                    && List.of(Scripts.NODES, Scripts.ENTITIES).contains(scripts)) {
+                SqliteFormat.CHECKED.applyIfNew(pending.source());
+            }
             pending.onEmbedded(product);
         } catch (SQLException e) {
             throw failure(e);
@@ -91,6 +102,9 @@ public record Migration(Scripts scripts) {
             // The connection is sound, and dropping it would make the pool log a misleading warning.
             session.rollBack();
             throw failure(refusal);
+        }
+        if (session.product() == Product.SQLITE && scripts.equals(Scripts.ENTITIES)) {
+            SqliteFormat.warnIfUnchecked(connection);
         }
         var found = new Found(
                 session.product(),

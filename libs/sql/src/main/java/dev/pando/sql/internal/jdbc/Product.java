@@ -24,7 +24,7 @@ public enum Product {
     SQLITE,
     H2;
 
-    private static final String DATETIME_OVERFLOW = "22008";
+    static final String DATETIME_OVERFLOW = "22008";
 
     /// An unknown database is treated as H2.
     public static Product of(Connection connection) throws SQLException {

@@ -25,7 +25,9 @@ record SqliteControl() implements TransactionControl {
         TransactionMode former = driver.getTransactionMode();
         driver.setTransactionMode(TransactionMode.DEFERRED);
         ImmediateTransactions.setEnabled(connection, false);
+        boolean enforcedForeignKeys = SqliteFormat.enforcesForeignKeys(connection);
         return () -> {
+            SqliteFormat.enforceForeignKeys(connection, enforcedForeignKeys);
             driver.setTransactionMode(former);
             ImmediateTransactions.setEnabled(connection, true);
         };
@@ -47,6 +49,17 @@ record SqliteControl() implements TransactionControl {
             connection.rollback();
         } catch (SQLException _) {
             Sql.execute(connection, "begin");
+        }
+    }
+
+    /// A trigger's `raise(rollback)` or an `on conflict rollback` ends the transaction too. The driver does not show
+    /// that, but `begin` succeeds only then.
+    static boolean beginIfRolledBack(Connection connection) {
+        try {
+            Sql.execute(connection, "begin");
+            return true;
+        } catch (SQLException _) {
+            return false;
         }
     }
 

@@ -92,10 +92,18 @@ public final class Transactions {
 
     /// As [#read], for a short query that must not wait for a connection behind slow commits.
     public <T> T readUrgently(Work<T> work) throws Failure {
-        return inSession(Sessions.Use.URGENT, session -> transact(session, Mode.READ, work));
+        return JtaIsolation.run(
+                source, () -> inSession(Sessions.Use.URGENT, session -> transact(session, Mode.READ, work)));
     }
 
     public <T> T run(Mode mode, Work<T> work) throws Failure {
+        // Only Pando's own threads use the other modes.
+        return mode == Mode.READ || mode == Mode.WRITE
+                ? JtaIsolation.run(source, () -> runOnThisThread(mode, work))
+                : runOnThisThread(mode, work);
+    }
+
+    private <T> T runOnThisThread(Mode mode, Work<T> work) throws Failure {
         boolean urgent = mode == Mode.UNSYNCED_WRITE || mode == Mode.SELF_CONTAINED_RENEWAL;
         return inSession(urgent ? Sessions.Use.URGENT : Sessions.Use.ORDINARY, session -> {
             if (mode != Mode.UNSYNCED_WRITE || session.product() != Product.SQLITE) {

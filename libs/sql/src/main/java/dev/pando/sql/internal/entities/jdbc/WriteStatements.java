@@ -7,12 +7,13 @@ import dev.pando.sql.internal.entities.Write;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
 import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Product;
+import dev.pando.sql.internal.jdbc.SqlParameters;
 import dev.pando.sql.internal.jdbc.SqlText;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -77,7 +78,12 @@ final class WriteStatements {
                 return Optional.empty();
             }
             statements.add(statement.sql());
-            parameters.addAll(statement.parameters());
+            try {
+                parameters.addAll(SqlParameters.POSTGRES.convert(statement.parameters()));
+            } catch (SQLDataException _) {
+                // The steps report it with its statement.
+                return Optional.empty();
+            }
         }
         return parameters.size() > SCRIPT_PARAMETERS_MAX
                 ? Optional.empty()
@@ -107,6 +113,7 @@ final class WriteStatements {
     }
 
     private void runInSteps(Connection connection) throws SQLException {
+        SqlParameters dialect = SqlParameters.of(product, connection);
         Deque<Write> rest = new ArrayDeque<>(writes.sql());
         while (!rest.isEmpty()) {
             switch (rest.remove()) {
@@ -120,7 +127,7 @@ final class WriteStatements {
                         rest.remove();
                     }
                     running = first.sql();
-                    execute(connection, alike);
+                    execute(connection, alike, dialect);
                     running = null;
                 }
             }
@@ -128,18 +135,19 @@ final class WriteStatements {
     }
 
     /// Statements with the same text take one round trip.
-    private void execute(Connection connection, List<Write.Statement> alike) throws SQLException {
+    private void execute(Connection connection, List<Write.Statement> alike, SqlParameters dialect)
+            throws SQLException {
         try (PreparedStatement statement =
                 connection.prepareStatement(alike.getFirst().sql())) {
             if (alike.size() == 1 || !isBatchable(SqlText.of(alike.getFirst().sql()))) {
                 for (Write.Statement each : alike) {
-                    bind(statement, each.parameters());
+                    bind(statement, dialect.convert(each.parameters()));
                     statement.execute();
                 }
                 return;
             }
             for (Write.Statement each : alike) {
-                bind(statement, each.parameters());
+                bind(statement, dialect.convert(each.parameters()));
                 statement.addBatch();
             }
             statement.executeBatch();
@@ -168,13 +176,7 @@ final class WriteStatements {
             statement.clearParameters();
         }
         for (int i = 0; i < parameters.size(); i++) {
-            statement.setObject(
-                    i + 1,
-                    switch (parameters.get(i)) {
-                        case Enum<?> constant -> constant.name();
-                        case Instant time when product == Product.POSTGRES -> product.time(time);
-                        case null, default -> parameters.get(i);
-                    });
+            statement.setObject(i + 1, parameters.get(i));
         }
     }
 }
