@@ -41,6 +41,14 @@ final class LoadShapes {
             load.callEach(size, new Counter.Grow(60_000));
             load.call(-1, new Counter.Send(size, 1, Counter.Add.PLAIN));
         }),
+        LARGE_STATES_BEHIND_A_LOCK(2000, (load, size) -> {
+            load.callEach(size, new Counter.Grow(150_000));
+            try (Connection migration = DriverManager.getConnection(load.url)) {
+                migration.createStatement().execute("begin; lock table stock");
+                load.call(-1, new Counter.Send(size, 1, new Counter.Add(0, true)));
+                migration.createStatement().execute("select pg_sleep(" + size / 100 + "); commit");
+            }
+        }),
         HOT_ROW(20, (load, size) -> {
             load.keepBusy(4, "update stock set taken = taken; select pg_sleep(0.25)");
             load.call(-1, new Counter.Send(size, 1, new Counter.Add(0, true)));

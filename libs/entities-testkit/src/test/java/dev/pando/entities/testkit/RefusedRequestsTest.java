@@ -14,6 +14,7 @@ import dev.pando.core.Step;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,8 @@ final class RefusedRequestsTest {
 
         record AskAda(long cents) implements Request {}
 
+        record RefuseInFuture() implements Request {}
+
         record PayFee() implements Request {}
 
         record RefuseWithThread() implements Request {}
@@ -62,6 +65,9 @@ final class RefusedRequestsTest {
                     amounts.forEach(cents -> effects().send(ADA, new Add(cents)));
                 case AddLater(long cents) -> effects().setTimer("add", Duration.ZERO, new Add(cents));
                 case AskAda(long cents) -> Pando.current().call(ADA, new Add(cents));
+                case RefuseInFuture _ ->
+                    CompletableFuture.failedFuture(new RefusedException("too little", new Shortfall(1)))
+                            .join();
                 case RefuseWithThread _ -> throw new RefusedException("no", Thread.currentThread());
             }
             return Step.reply(request, balance);
@@ -91,6 +97,11 @@ final class RefusedRequestsTest {
         }
         cluster.runFor(Duration.ofSeconds(1));
         assertThat(cluster.tables().rows()).isEmpty();
+    }
+
+    @Test
+    void aFutureDoesNotHideARefusal() {
+        assertRefused(1, () -> cluster.call(ADA, new Wallet.RefuseInFuture()));
     }
 
     @Test

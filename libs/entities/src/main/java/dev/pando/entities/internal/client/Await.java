@@ -32,18 +32,19 @@ record Await<R>(
 
     private static final BackOff PACE = new BackOff(Duration.ofMillis(10), Duration.ofSeconds(2));
 
+    private record Read<R>(R answer, long version) {}
+
     /// @param checkpoint runs before each read, and throws to end the wait
     Optional<R> run(Duration timeout, Runnable checkpoint) {
         long deadline = environment.nanos() + timeout.toNanos();
-        Optional<Versioned> last = Optional.empty();
+        Optional<Read<R>> last = Optional.empty();
         int rapidReads = 0;
         while (true) {
             checkpoint.run();
             long start = environment.nanos();
-            Optional<Versioned> next = read(last, deadline);
-            Optional<R> wanted =
-                    next.map(read -> reader.apply(read.answer().value())).filter(condition);
-            if (wanted.isPresent() || environment.nanos() - deadline >= 0) {
+            Optional<Read<R>> next = read(last, deadline);
+            Optional<R> wanted = next.map(Read::answer).filter(condition);
+            if (wanted.isPresent() || (environment.nanos() - deadline >= 0 && (next.isPresent() || last.isPresent()))) {
                 return wanted;
             }
             last = next.isPresent() ? next : last;
@@ -57,15 +58,16 @@ record Await<R>(
     }
 
     /// Empty if the entity is unavailable, unless that has been so for the whole timeout.
-    private Optional<Versioned> read(Optional<Versioned> last, long deadline) {
+    private Optional<Read<R>> read(Optional<Read<R>> last, long deadline) {
         long left = deadline - environment.nanos();
         Duration hold = Duration.ofNanos(Math.clamp(left, 1, HOLD_MAX.toNanos()));
         long timeout = Math.min(
                 Math.max(left, 0) + LAST_READ_TIMEOUT.toNanos(),
                 hold.plus(environment.settings().callTimeout()).toNanos());
         try {
-            return Optional.of(route.read(
-                    request, callers, last.map(Versioned::version).orElse(0L), hold, Duration.ofNanos(timeout)));
+            Versioned read =
+                    route.read(request, callers, last.map(Read::version).orElse(0L), hold, Duration.ofNanos(timeout));
+            return Optional.of(new Read<>(reader.apply(read.answer().value()), read.version()));
         } catch (EntityException e) {
             if (e.reason() != EntityException.Reason.UNAVAILABLE
                     || Thread.currentThread().isInterrupted()

@@ -10,6 +10,7 @@ import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.ShardProtocol.Value;
 import dev.pando.entities.internal.region.Router;
 import dev.pando.entities.internal.region.StoreQuery;
+import dev.pando.entities.internal.upgrade.UnreadableException;
 import dev.pando.sql.internal.entities.Key;
 import java.util.Optional;
 
@@ -30,6 +31,9 @@ record StateAnswers<S>(Router router, Entity<?, S> entity, Address address) {
                     .readerFor(address.region())
                     .state(kind, entity, kind.newFormat(), state.length == 0 ? initial(node) : state);
         } catch (Exception e) {
+            if (e instanceof UnreadableException unreadable && !unreadable.needsDeploy()) {
+                throw unavailable(unreadable.getMessage());
+            }
             throw new EntityException(
                     Reason.FAILED, "the state of " + entity + " cannot be read: " + e.getMessage(), e);
         }

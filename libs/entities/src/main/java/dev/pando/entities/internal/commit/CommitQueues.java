@@ -8,8 +8,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -129,6 +131,7 @@ final class CommitQueues {
     /// The writes in the queues of [Stage#RETRY] that may get a turn in [Stage#LOCK_WAIT].
     private final Set<Submission> starving = new LinkedHashSet<>();
 
+    private final Map<QueueId, Long> lostTurnEnds = new HashMap<>();
     private final Deque<Submission> loads = new ArrayDeque<>();
     private long lastGroup;
 
@@ -204,12 +207,21 @@ final class CommitQueues {
     }
 
     private Submission takeOldest() {
-        Submission oldest =
-                Collections.min(starving, (a, b) -> Long.signum(a.starvingSinceNanos - b.starvingSinceNanos));
+        Comparator<Long> byTime = (a, b) -> Long.signum(a - b);
+        Submission oldest = Collections.min(
+                starving,
+                Comparator.comparing(this::eligibleSince, byTime)
+                        .thenComparing(write -> write.starvingSinceNanos, byTime));
         starving.remove(oldest);
         queue(Stage.RETRY, QueueId.of(oldest)).remove(oldest);
         queues(Stage.RETRY).values().removeIf(Deque::isEmpty);
         return oldest;
+    }
+
+    /// A lost turn counts for all writes of its kind, or a locked table would get a turn for each of its entities.
+    private long eligibleSince(Submission write) {
+        long lost = lostTurnEnds.getOrDefault(QueueId.of(write), write.starvingSinceNanos);
+        return lost - write.starvingSinceNanos > 0 ? lost : write.starvingSinceNanos;
     }
 
     private static void takeGroup(Stage stage, Deque<Submission> queue, List<Submission> taken) {
@@ -266,6 +278,7 @@ final class CommitQueues {
             add(stageAfter(batch.stage(), slow), single);
             if (batch.stage() == Stage.LOCK_WAIT) {
                 single.starvingSinceNanos = nowNanos;
+                lostTurnEnds.put(QueueId.of(single), nowNanos);
                 if (contended) {
                     lostTurnNanos = OptionalLong.of(startNanos);
                 }

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Problem.   A pass over all due items reads a backlog again and again, although its entities continue by themselves.
  *            It also finds the timers of all other entities only at its end.
  * Approach.  Once a pass needs more than one page, a second cursor reads only what has become due lately. The pass
- *            slows down while enough entities are queued, and then rests in proportion to the pages on which it found
- *            hardly any idle entity. Meanwhile it reads only its first page, which shows when the backlog is gone.
- * Invariant. Every due item is found by a complete pass, which never stands still and rests for a bounded time.
+ *            slows down for a while if enough entities are queued, and then rests in proportion to the pages on which
+ *            it found hardly any idle entity. Meanwhile it reads only its first page, to see the backlog end.
+ * Invariant. Every due item is found by a complete pass, which slows down and rests for a bounded time.
  */
 /// Decides which pages of due items the [InboxPoller] reads.
 final class DueScanner {
@@ -39,6 +39,7 @@ final class DueScanner {
     private final LongSupplier nanos;
     private final ScanCursor cursor;
 
+    private long passStartNanos;
     private long lastPageNanos;
     private long restEndNanos;
 
@@ -63,14 +64,19 @@ final class DueScanner {
     /// @param crowded whether enough entities are queued
     boolean poll(Instant now, boolean crowded) {
         long start = nanos.getAsLong();
-        boolean isSlow = recentStart != null && (crowded || isResting());
+        if (!cursor.isInPass()) {
+            passStartNanos = start;
+        }
+        // The items of other kinds may lie behind those of the crowded one.
+        boolean yields = crowded && start - passStartNanos < ScanCursor.FULL_PASS_INTERVAL_MAX.toNanos();
+        boolean isSlow = recentStart != null && (yields || isResting());
         if (!isSlow || start - lastPageNanos >= SLOW_PAGE_INTERVAL.toNanos()) {
             scanOldest(now, start);
         }
         if (recentStart != null && (recentNext.isPresent() || start - recentPassNanos >= POLL_INTERVAL.toNanos())) {
             scanRecent(recentStart, now);
         }
-        return recentNext.isPresent() || (cursor.isInPass() && !crowded);
+        return recentNext.isPresent() || (cursor.isInPass() && !yields);
     }
 
     boolean isResting() {

@@ -1,11 +1,14 @@
 package dev.pando.entities.internal.transition;
 
 import dev.pando.Entity;
+import dev.pando.RefusedException;
 import dev.pando.core.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 
 /// One run of a handler. It collects the effects, and needs no node, so that a unit test can use it too.
 public final class HandlerScope {
@@ -47,6 +50,9 @@ public final class HandlerScope {
                     .call(() -> ((Entity<Object, Object>) entity).handle(request, state));
         } catch (UnsupportedOperationException e) {
             throw explained(e);
+        } catch (CompletionException | ExecutionException e) {
+            // The handler has waited for an asynchronous call.
+            throw e.getCause() instanceof RefusedException refusal ? refusal : e;
         }
     }
 

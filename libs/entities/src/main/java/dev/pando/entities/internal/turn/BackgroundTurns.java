@@ -36,8 +36,8 @@ public final class BackgroundTurns {
     private static final long WEIGHT_MAX = BYTES_MAX / 4;
     private static final long FIRST_ESTIMATE = BYTES_MAX / 16;
 
-    /// A turn that hangs or waits for a lock must hardly delay the others, but it does hold memory.
-    private static final int STALLED_DISCOUNT = 10;
+    /// A turn that hangs or waits for a lock must hardly delay the others, unless it holds much memory.
+    private static final long STALLED_WEIGHT_MIN = WEIGHT_MIN / 10;
 
     /// For each kind.
     private static final int QUEUE_MAX = 10 * TURNS_MAX;
@@ -60,6 +60,10 @@ public final class BackgroundTurns {
             this.wasQueued = wasQueued;
             this.shard = shard;
             this.share = share;
+        }
+
+        private long runningWeight() {
+            return Math.max(measured, WEIGHT_MIN);
         }
 
         @Override
@@ -107,7 +111,7 @@ public final class BackgroundTurns {
             share.queue.remove(ticket);
             setWeight(ticket, 0);
             if (ticket.measured > 0) {
-                share.estimate = Math.max(ticket.measured, share.estimate - share.estimate / 8);
+                share.estimate = Math.max(ticket.runningWeight(), share.estimate - share.estimate / 8);
             }
         }
         admitQueued(share);
@@ -117,16 +121,16 @@ public final class BackgroundTurns {
     void measure(Activation activation, long bytes) {
         if (activation.admitted) {
             changeAdmitted(activation.key, ticket -> {
-                ticket.measured = Math.clamp(Math.max(bytes, ticket.measured), WEIGHT_MIN, WEIGHT_MAX);
+                ticket.measured = Math.clamp(Math.max(bytes, ticket.measured), 1, WEIGHT_MAX);
                 ticket.share.estimate = Math.max(ticket.share.estimate, ticket.measured);
-                setWeight(ticket, ticket.measured);
+                setWeight(ticket, ticket.runningWeight());
             });
         }
     }
 
     /// Notes that the turn of an entity hangs or waits for a lock. That lasts until its next commit.
     void stalled(Key key) {
-        changeAdmitted(key, ticket -> setWeight(ticket, Math.max(ticket.measured, WEIGHT_MIN) / STALLED_DISCOUNT));
+        changeAdmitted(key, ticket -> setWeight(ticket, Math.max(ticket.measured / 2, STALLED_WEIGHT_MIN)));
     }
 
     private void changeAdmitted(Key key, Consumer<Ticket> change) {

@@ -87,6 +87,17 @@ final class DueScannerTest {
     }
 
     @Test
+    void aCrowdedKindHidesNoOldItemForMuchLongerThanThePassInterval() {
+        crowded = true;
+        nanos = Duration.ofHours(1).toNanos();
+        addBacklog(500);
+
+        runFor(ScanCursor.FULL_PASS_INTERVAL_MAX);
+
+        assertThat(seen).contains(items.getLast());
+    }
+
+    @Test
     void theRestEndsWithTheBacklog() {
         addBacklog(30);
         assertThat(scanner.isResting()).isTrue();

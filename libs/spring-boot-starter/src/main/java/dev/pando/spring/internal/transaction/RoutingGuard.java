@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
@@ -28,12 +29,14 @@ record RoutingGuard(Map<AbstractRoutingDataSource, DataSource> defaults) {
     }
 
     /// Call it before the write's code runs.
-    static RoutingGuard of(DataSource source) {
+    static RoutingGuard of(List<DataSource> sources) {
         Map<AbstractRoutingDataSource, DataSource> defaults = new LinkedHashMap<>();
-        DataSource next = source;
-        while (DataSources.routerOf(next).orElse(null) instanceof AbstractRoutingDataSource router) {
-            next = targetOf(router);
-            defaults.put(router, next);
+        for (DataSource source : sources) {
+            DataSource next = source;
+            while (DataSources.routerOf(next).orElse(null) instanceof AbstractRoutingDataSource router) {
+                next = targetOf(router);
+                defaults.put(router, next);
+            }
         }
         return new RoutingGuard(defaults);
     }

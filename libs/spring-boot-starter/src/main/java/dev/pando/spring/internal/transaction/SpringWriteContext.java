@@ -55,7 +55,11 @@ final class SpringWriteContext implements WriteContext {
     @Override
     public void run(SqlWork code, Connection lent, boolean regional, Consumer<Completion> onCompletion)
             throws SQLException {
-        RoutingGuard routing = RoutingGuard.of(sources.obtain().own(regional));
+        RoutingGuard routing = RoutingGuard.of(Stream.concat(
+                        Stream.of(sources.obtain().own(regional)),
+                        singletons(beans, DataSource.class).values().stream())
+                .filter(source -> sources.obtain().reaches(source, regional))
+                .toList());
         Connection connection = routing.guard(lent);
         List<Participant> participants = bind(connection, regional, routing);
         TransactionSynchronizationManager.initSynchronization();

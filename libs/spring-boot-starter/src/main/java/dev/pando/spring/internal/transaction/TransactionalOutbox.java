@@ -121,6 +121,10 @@ final class TransactionalOutbox implements Outbox {
         private void commitLateMessages() {
             try {
                 if (mayBeUncommitted && !connection.getAutoCommit()) {
+                    // After a failed statement, PostgreSQL would turn the commit into a silent rollback.
+                    try (var probe = connection.createStatement()) {
+                        probe.execute("select 1");
+                    }
                     connection.commit();
                 }
             } catch (SQLException e) {

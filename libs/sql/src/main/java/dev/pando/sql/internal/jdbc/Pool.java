@@ -67,15 +67,32 @@ sealed interface Pool {
     /// Any other pool. JDBC cannot ask for its size, so the node borrows a few connections at once when it starts.
     record Probed(int size) implements Pool {
 
+        /// The application may be waiting for the connections of a later probe.
+        private static final Duration REPROBE_TIMEOUT = Duration.ofMillis(50);
+
         static Probed of(Host host, DataSource source) {
+            return probe(host, source, 0, SPARE_TIMEOUT);
+        }
+
+        /// Probes again unless the pool is ample, because it may only have been busy or cold.
+        ///
+        /// @param reserved the connections that the node keeps meanwhile
+        Probed again(Host host, DataSource source, int reserved) {
+            return size >= ConnectionBudget.AMPLE_CAPACITY
+                    ? this
+                    : new Probed(Math.max(
+                            size, probe(host, source, reserved, REPROBE_TIMEOUT).size()));
+        }
+
+        private static Probed probe(Host host, DataSource source, int reserved, Duration timeout) {
             List<Session> sessions = new ArrayList<>();
             try {
-                while (sessions.size() < ConnectionBudget.AMPLE_CAPACITY) {
-                    sessions.add(Session.open(host, source, SPARE_TIMEOUT));
+                while (reserved + sessions.size() < ConnectionBudget.AMPLE_CAPACITY) {
+                    sessions.add(Session.open(host, source, timeout));
                 }
                 return new Probed(Integer.MAX_VALUE);
             } catch (SQLException _) {
-                return new Probed(sessions.size());
+                return new Probed(reserved + sessions.size());
             } finally {
                 sessions.forEach(Session::close);
             }

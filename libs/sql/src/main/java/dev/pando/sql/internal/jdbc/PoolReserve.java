@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class PoolReserve implements Sessions {
 
     private static final Duration REFILL_INTERVAL = Duration.ofMillis(250);
+    private static final int REFILLS_PER_PROBE = 120;
 
     private static final class Waiter {
         final Use use;
@@ -54,7 +55,7 @@ final class PoolReserve implements Sessions {
 
     private final Host host;
     private final DataSource source;
-    private final Pool pool;
+    private volatile Pool pool;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -72,6 +73,7 @@ final class PoolReserve implements Sessions {
 
     private ConnectionBudget budget;
     private int borrowing;
+    private long refills;
     private boolean closed;
 
     /// @param configured see [ConnectionBudget]
@@ -106,6 +108,10 @@ final class PoolReserve implements Sessions {
                 budget = budget.withCapacityOfAtLeast(pool.capacity(held.size()));
                 borrow();
                 Scheduler scheduler = host.scheduler();
+                if (++refills % REFILLS_PER_PROBE == 0 && pool instanceof Pool.Probed probed) {
+                    int reserved = Math.min(held.size(), budget.reserve());
+                    var _ = scheduler.start("probe the pool", () -> pool = probed.again(host, source, reserved));
+                }
                 var _ = scheduler.at(
                         now() + REFILL_INTERVAL.toNanos(), () -> scheduler.start("reserve connections", this::refill));
             }

@@ -156,6 +156,17 @@ final class PoolReserveTest {
     }
 
     @Test
+    void anUnknownPoolThatWasBusyAtTheStartIsProbedAgain() throws SQLException {
+        pool.setMaximumPoolSize(4);
+        try (var _ = pool.getConnection()) {
+            Poll.untilEqual(
+                    "the capacity",
+                    4,
+                    () -> new Pool.Probed(1).again(HOST, pool, 1).capacity(1));
+        }
+    }
+
+    @Test
     void aLockWaitLeavesTheReserveToOtherWrites() throws SQLException {
         PoolReserve reserve = reserveOf(4);
         try (var _ = pool.getConnection()) {

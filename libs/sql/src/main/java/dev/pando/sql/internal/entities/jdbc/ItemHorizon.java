@@ -8,6 +8,7 @@ import java.util.List;
 ///
 /// Transactions commit in another order than they draw their numbers. But each locks the table before it draws one.
 /// So once a number is drawn, and all transactions that then had the lock have ended, all lower numbers are final.
+/// That needs a sequence without a cache, which is the default.
 final class ItemHorizon {
 
     /// A transaction gets another id when it is prepared for a two-phase commit.
