@@ -59,6 +59,8 @@ final class LoadShapes {
                 load.call(-1, new Counter.Send(1, 100, Counter.Add.PLAIN));
                 load.awaitCommits(sent);
             }
+            // The poller steps over the last 5 seconds of items, so a short run must pay for those too.
+            var _ = number(load.url, "select 0 from pg_sleep(5)");
         });
 
         final int size;

@@ -21,13 +21,25 @@ final class DueScanner {
 
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-    /// Between pages that are of little use.
+    /// Between pages while enough entities are queued.
     private static final Duration SLOW_PAGE_INTERVAL = POLL_INTERVAL.multipliedBy(4);
+
+    /// The rest after each useless page, and the time between two looks at the first page during a rest.
+    private static final Duration REST_PER_PAGE = SLOW_PAGE_INTERVAL.multipliedBy(4);
 
     private static final int USEFUL_PAGE_ENTITIES_MIN = 10;
 
     /// @param idleEntities those of the page that were neither running nor queued
-    record Scanned(DuePage page, int idleEntities) {}
+    record Scanned(DuePage page, int idleEntities) {
+
+        /// The next pass need not return to the items of entities that continue by themselves.
+        DuePage forCursor() {
+            boolean allContinue = idleEntities == 0
+                    && !page.entities().isEmpty()
+                    && page.next().isEmpty();
+            return allContinue ? new DuePage(page.entities(), page.next(), Optional.empty()) : page;
+        }
+    }
 
     /// Reads a page, and wakes its entities.
     @FunctionalInterface
@@ -70,7 +82,7 @@ final class DueScanner {
         // The items of other kinds may lie behind those of the crowded one.
         boolean yields = crowded && start - passStartNanos < ScanCursor.FULL_PASS_INTERVAL_MAX.toNanos();
         boolean isSlow = recentStart != null && (yields || isResting());
-        if (!isSlow || start - lastPageNanos >= SLOW_PAGE_INTERVAL.toNanos()) {
+        if (!isSlow || start - lastPageNanos >= (isResting() ? REST_PER_PAGE : SLOW_PAGE_INTERVAL).toNanos()) {
             scanOldest(now, start);
         }
         if (recentStart != null && (recentNext.isPresent() || start - recentPassNanos >= POLL_INTERVAL.toNanos())) {
@@ -87,7 +99,7 @@ final class DueScanner {
         boolean isFirstPage = !cursor.isInPass();
         Scanned scanned = pages.scan(cursor.position(startNanos), now);
         lastPageNanos = nanos.getAsLong();
-        cursor.advance(scanned.page(), now, startNanos, lastPageNanos);
+        cursor.advance(scanned.forCursor(), now, startNanos, lastPageNanos);
         if (isFirstPage && !cursor.isInPass()) {
             restart();
         } else if (isResting()) {
@@ -100,8 +112,7 @@ final class DueScanner {
             }
         } else {
             restEndNanos = lastPageNanos
-                    + Math.clamp(
-                            wastedPages * SLOW_PAGE_INTERVAL.toNanos(), 0, ScanCursor.FULL_PASS_INTERVAL_MAX.toNanos());
+                    + Math.clamp(wastedPages * REST_PER_PAGE.toNanos(), 0, ScanCursor.FULL_PASS_INTERVAL_MAX.toNanos());
             wastedPages = 0;
         }
     }

@@ -63,13 +63,13 @@ final class DueScannerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 30})
-    void aBacklogCostsFewerThanThreePagesASecond(int pages) {
+    void aBacklogCostsFewerThanTwoPagesASecond(int pages) {
         addBacklog(pages);
         rowsRead = 0;
 
         runFor(Duration.ofSeconds(100));
 
-        assertThat(rowsRead).isLessThan(100 * 3 * PAGE);
+        assertThat(rowsRead).isLessThan(100 * 2 * PAGE);
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ final class DueScannerTest {
         assertThat(scanner.isResting()).isTrue();
 
         items.clear();
-        runFor(Duration.ofSeconds(2));
+        runFor(Duration.ofSeconds(5));
 
         assertThat(scanner.isResting()).isFalse();
     }
