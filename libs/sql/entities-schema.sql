@@ -274,6 +274,27 @@ CREATE OR REPLACE FUNCTION pando_entity_clock()
  LANGUAGE sql
 AS $function$select cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)$function$;
 
+CREATE OR REPLACE FUNCTION pando_entity_consume_jobs(in_now bigint, job_guard integer[], job_nr bigint[], job_id text[], job_owner bytea[], mark_owner bytea[] DEFAULT NULL::bytea[], mark_nr bigint[] DEFAULT NULL::bigint[])
+ RETURNS SETOF pando_entity_result
+ LANGUAGE plpgsql
+ SET lock_timeout TO '20ms'
+AS $function$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+    behind bigint[] := array(select i.n from pando_entity_read_items(in_now, 1, 0, job_owner, mark_owner, mark_nr) i);
+begin
+    for j in 1 .. cardinality(job_nr) loop
+        continue when fenced[job_guard[j]];
+        delete from pando_entity_item where nr = job_nr[j] and name = job_id[j] and j <> all(behind);
+        if not found then
+            fenced[job_guard[j]] := true;
+            perform set_config('pando.fenced', fenced::text, true);
+            return next ('declined', job_guard[j], null, null, null, null, null, null, null)::pando_entity_result;
+        end if;
+    end loop;
+end
+$function$;
+
 CREATE OR REPLACE FUNCTION pando_entity_copy_as_dead(in_cluster integer, in_now bigint, dead_guard integer[], dead_nr bigint[], dead_name text[], dead_digest bytea[], dead_attempts integer[], dead_error bytea[])
  RETURNS SETOF pando_entity_result
  LANGUAGE plpgsql

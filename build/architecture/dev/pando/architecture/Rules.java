@@ -243,6 +243,11 @@ public final class Rules {
         if (internal.getName().matches("dev\\.pando\\.core\\.internal\\.(LogLimiter|Pause)")) {
             return true;
         }
+        // Jobs need spare carriers.
+        if (internal.getName().equals("dev.pando.core.internal.CarrierDemand")
+                && user.startsWith("dev.pando.entities")) {
+            return true;
+        }
         // Entities compare the types of their builds.
         if (internal.getPackageName().equals("dev.pando.core.internal.schema")
                 && user.startsWith("dev.pando.entities")) {

@@ -569,6 +569,31 @@ public abstract class EntityStoreContract {
         assertThat(claim(ANN, 9, 9)).hasSize(1);
     }
 
+    @Test
+    void aCommitConsumesAJobOnlyOnceAndOnlyWithAnEmptyInbox() {
+        change(A).job("1").timer("t", NOW.plus(HOUR), "due").commit();
+        var consuming = new Operation.Commit(
+                A,
+                tokens[0],
+                change(A).send(C, "handled").changes(),
+                List.of(),
+                Optional.of(claimOnly().item()));
+        var sameShard = new Operation.Commit(
+                new Key(A.shard(), A.kind(), "other"),
+                tokens[0],
+                change(A).send(C, "bystander").changes());
+
+        assertThat(store.execute(ANN, NOW.plus(HOUR), List.of(consuming, sameShard)))
+                .containsExactly(new Result.Declined(), new Result.Done());
+        assertThat(run(
+                        ANN,
+                        new Operation.Commit(A, tokens[0] + 1, consuming.changes(), List.of(), consuming.consumed())))
+                .isEqualTo(new Result.Fenced());
+        assertThat(run(ANN, consuming)).isEqualTo(new Result.Done());
+        assertThat(run(ANN, consuming)).isEqualTo(new Result.Declined());
+        assertThat(payloads(C, NOW)).containsExactly("bystander", "handled");
+    }
+
     /// As an action, it would go to nodes that do not know its class, and take its queue with it.
     @Test
     void aRetriedDeadLetterIsStillAJob() {

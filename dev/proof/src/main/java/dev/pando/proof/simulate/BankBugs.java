@@ -134,7 +134,8 @@ final class BankBugs implements Interceptor {
             when trial.has(Bug.UNFENCED_WRITES) -> {
                 long latest = tokens.getOrDefault(commit.shard(), commit.token());
                 yield transaction
-                        .apply(List.of(new Commit(commit.key(), latest, commit.changes(), commit.peeks())))
+                        .apply(List.of(
+                                new Commit(commit.key(), latest, commit.changes(), commit.peeks(), commit.consumed())))
                         .getFirst();
             }
             default -> new Result.Fenced();
@@ -162,6 +163,7 @@ final class BankBugs implements Interceptor {
                         messages,
                         all.actions(),
                         all.answers()),
-                commit.peeks());
+                commit.peeks(),
+                commit.consumed());
     }
 }

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// restored, one clock is wrong by days, the nodes reach only the database, or two runs of a job return results.
 ///
 /// Safety: after each commit the accounts and the undelivered transfers have the same sum, and in the end the books
-/// pass a [BankAudit]. Liveness: after the faults all calls end, all inboxes drain, and each node reaches each account.
+/// pass a [BankAudit]. Liveness: after the faults all calls end, all inboxes drain, and each node reaches each
+/// account.
 final class SimulatedBank {
 
     private static final int SHARDS = 4;
@@ -139,9 +140,7 @@ final class SimulatedBank {
 
         @Override
         public List<Result> execute(List<Operation> operations, Function<List<Operation>, List<Result>> transaction) {
-            if (operations.stream()
-                    .anyMatch(one -> one instanceof Operation.Finish finish
-                            && finish.outcome().isPresent())) {
+            if (operations.stream().anyMatch(Interceptor::hasOutcome)) {
                 beforeOutcome.run();
             }
             return bugs.execute(operations, batch -> {

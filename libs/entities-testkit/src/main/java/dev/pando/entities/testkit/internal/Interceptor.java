@@ -30,4 +30,11 @@ public interface Interceptor {
     default Duration latency() {
         return Duration.ZERO;
     }
+
+    /// Whether an operation stores the outcome of a job, or the result of its handler.
+    static boolean hasOutcome(Operation operation) {
+        return (operation instanceof Operation.Finish finish && finish.outcome().isPresent())
+                || (operation instanceof Operation.Commit commit
+                        && commit.consumed().isPresent());
+    }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -138,13 +139,21 @@ final class JobTable {
         return claimed;
     }
 
-    void finish(Operation.Finish finish, Instant now) {
-        Item job = finish.job().item();
-        if (inboxes.find(job.number())
+    /// Returns whether the job was there.
+    boolean delete(Item job, Instant now) {
+        boolean found = inboxes.find(job.number())
                 .filter(entry -> entry.item().name().equals(job.name()))
-                .isPresent()) {
+                .isPresent();
+        if (found) {
             inboxes.settle(new Settlement.Done(job.number()), now);
             byNumber.remove(job.number());
+        }
+        return found;
+    }
+
+    void finish(Operation.Finish finish, Instant now) {
+        Item job = finish.job().item();
+        if (delete(job, now)) {
             finish.outcome()
                     .ifPresent(outcome -> inboxes.add(
                             finish.job().entity(), Item.Type.MESSAGE, finish.sender(), now, outcome, job.trace()));
@@ -211,7 +220,7 @@ final class JobTable {
                 gates.entrySet().stream()
                         .filter(gate -> gate.getValue().paused())
                         .map(Map.Entry::getKey)
-                        .collect(Collectors.toSet()),
+                        .collect(Collectors.toCollection(TreeSet::new)),
                 true);
     }
 

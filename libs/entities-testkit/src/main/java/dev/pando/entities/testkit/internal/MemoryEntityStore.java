@@ -182,6 +182,11 @@ public final class MemoryEntityStore implements EntityStore, MembershipStore, Ad
             }
             case Operation.Load load -> load(load, now);
             case Operation.Commit commit -> {
+                if (commit.consumed().isPresent()
+                        && !(inboxes.load(commit.key(), now).isEmpty()
+                                && jobs.delete(commit.consumed().get(), now))) {
+                    yield new Result.Declined();
+                }
                 commit(commit.key(), commit.changes(), now);
                 yield DONE;
             }

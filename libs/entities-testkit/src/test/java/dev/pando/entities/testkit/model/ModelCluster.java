@@ -109,10 +109,7 @@ final class ModelCluster implements AutoCloseable {
     }
 
     private void stallOutcome(List<Operation> batch) {
-        if (stallsNextOutcome
-                && batch.stream()
-                        .anyMatch(one -> one instanceof Operation.Finish finish
-                                && finish.outcome().isPresent())) {
+        if (stallsNextOutcome && batch.stream().anyMatch(Interceptor::hasOutcome)) {
             stallsNextOutcome = false;
             cluster.database().disconnect(Self.node().name().name(), STALL_TIME);
             throw new StateStoreException("the connection is lost", true, null);

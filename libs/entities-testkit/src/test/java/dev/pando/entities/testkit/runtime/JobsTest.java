@@ -96,7 +96,7 @@ final class JobsTest extends RuntimeFixture {
         start();
         String node = startJob(SECOND);
         interceptor = (batch, transaction) -> {
-            if (batch.stream().anyMatch(Operation.Finish.class::isInstance)
+            if (batch.stream().anyMatch(Interceptor::hasOutcome)
                     && Self.node().name().name().equals(node)) {
                 latencies.put(node, Duration.ofSeconds(40));
             }

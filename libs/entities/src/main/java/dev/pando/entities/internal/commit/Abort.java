@@ -1,5 +1,7 @@
 package dev.pando.entities.internal.commit;
 
+import dev.pando.sql.internal.entities.Result;
+
 /// Why an operation has no result.
 public sealed interface Abort {
 
@@ -10,6 +12,14 @@ public sealed interface Abort {
         @Override
         public String cause() {
             return "its shard has moved";
+        }
+    }
+
+    /// See [Result.Declined].
+    record Declined() implements Abort {
+        @Override
+        public String cause() {
+            return "the outcome of its job must go through its inbox";
         }
     }
 

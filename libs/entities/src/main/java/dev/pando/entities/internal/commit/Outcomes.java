@@ -29,6 +29,7 @@ record Outcomes(GroupDatabase database) {
             case Result.Rewound _
             when !(submission.operation instanceof Operation.Guarded) ->
                 fail(submission, new Abort.NotRun(database.description() + " has gone back in time"));
+            case Result.Declined _ -> fail(submission, new Abort.Declined());
             case Result.Fenced _, Result.Rewound _ -> fail(submission, new Abort.Fenced());
             case WriteFailed failed
             when submission.sql.isEmpty() -> {

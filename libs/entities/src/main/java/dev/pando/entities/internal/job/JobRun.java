@@ -19,6 +19,7 @@ import dev.pando.entities.internal.job.JobCode.Verdict;
 import dev.pando.entities.internal.job.Supervision.Interrupted;
 import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.Fault;
+import dev.pando.entities.internal.turn.OfferedOutcome;
 import dev.pando.entities.internal.turn.Quarantine;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.entities.internal.turn.UserProcess.Ending;
@@ -303,6 +304,9 @@ final class JobRun implements ProcessBody {
 
     private void finish(Optional<byte[]> outcome) {
         clearProblem();
+        if (outcome.isPresent() && isTakenByEntity(outcome.get())) {
+            return;
+        }
         Key entity = job.entity();
         long start = environment.nanos();
         List<Key> peeks = outcome.isPresent() && context.waker().isHere(entity) ? List.of(entity) : List.of();
@@ -310,6 +314,17 @@ final class JobRun implements ProcessBody {
         if (outcome.isPresent()) {
             context.waker().wake(entity, result, start);
         }
+    }
+
+    /// Only a job's first run makes an offer. So the handler sees no result that loses against another run's, and a
+    /// handler that ends the JVM repeats the job only once.
+    private boolean isTakenByEntity(byte[] outcome) {
+        if (!job.error().isEmpty() || places.mayHaveExpired(job) || !jobs.hasLease()) {
+            return false;
+        }
+        var offer = new OfferedOutcome(job, outcome);
+        context.waker().offer(offer);
+        return offer.awaitStored(Supervision.CHECK_INTERVAL);
     }
 
     private void clearProblem() {

@@ -14,6 +14,7 @@ import dev.pando.entities.internal.base.ShardProtocol.Wake;
 import dev.pando.entities.internal.commit.Committer;
 import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.CarriedMessage;
+import dev.pando.entities.internal.turn.OfferedOutcome;
 
 /// The process of one shard: a child of the distributed supervisor. It never blocks, and hands over no state.
 ///
@@ -49,6 +50,7 @@ record Shard(String region, int number) implements GenServer<ShardProtocol, Shar
             case Committer.Outcome outcome -> shard.acquisitionEnded(outcome);
             case Committer.ShardLost _ -> shard.lost();
             case CarriedMessage carried -> shard.wake(carried.receiver(), carried);
+            case OfferedOutcome outcome -> shard.offer(outcome);
             case BackgroundTurns.Ticket ticket -> shard.admitted(ticket);
             case HeldReads.Timeout timeout -> shard.release(timeout);
             case Expiry _ -> shard.expire();

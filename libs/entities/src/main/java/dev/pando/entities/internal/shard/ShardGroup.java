@@ -31,6 +31,7 @@ import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
+import dev.pando.entities.internal.turn.OfferedOutcome;
 import dev.pando.entities.internal.turn.Quarantine;
 import dev.pando.entities.internal.turn.Turn;
 import dev.pando.entities.internal.turn.TurnContext;
@@ -260,6 +261,10 @@ public final class ShardGroup {
         return environment().kinds().isInternal(activation.key.kind())
                 ? internalTurns.create(context, activation, hold)
                 : new Turn(context, activation, hold, woken, carried);
+    }
+
+    FencedTurn newTurn(Activation activation, Hold hold, OfferedOutcome offer) {
+        return new Turn(context, activation, hold, offer);
     }
 
     @Override

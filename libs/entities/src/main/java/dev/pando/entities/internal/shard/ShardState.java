@@ -23,8 +23,10 @@ import dev.pando.entities.internal.turn.BackgroundTurns;
 import dev.pando.entities.internal.turn.CarriedMessage;
 import dev.pando.entities.internal.turn.FencedTurn;
 import dev.pando.entities.internal.turn.Hold;
+import dev.pando.entities.internal.turn.OfferedOutcome;
 import dev.pando.entities.internal.turn.RequestQueue;
 import dev.pando.entities.internal.turn.RequestQueue.Request;
+import dev.pando.entities.internal.turn.RunningCode;
 import dev.pando.sql.internal.entities.EntityStore.Holder;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Schedules the turns of one shard's entities: one at a time for each entity, and only under a fencing token.
@@ -124,13 +127,17 @@ final class ShardState {
     }
 
     private Value runningHandler(Invoke invoke) {
-        return turns.values().stream()
-                .filter(turn -> turn.activation().key.equals(invoke.key()))
-                .flatMap(turn -> turn.runningCode().stream())
+        return runningCode(invoke.key())
                 .map(code -> code.describe(environment.nanos(), invoke.mode() == Mode.END_IF_HUNG))
                 .map(handler -> new Value(environment.node().encode(handler)))
                 .findFirst()
                 .orElse(Value.NONE);
+    }
+
+    private Stream<RunningCode> runningCode(Key entity) {
+        return turns.values().stream()
+                .filter(turn -> turn.activation().key.equals(entity))
+                .flatMap(turn -> turn.runningCode().stream());
     }
 
     private void enqueue(Activation activation, Request request) {
@@ -167,6 +174,44 @@ final class ShardState {
         }
     }
 
+    /// An offer may wait for a turn that is about to end, such as the one that has started its job. The handler of
+    /// an in-memory entity cannot be undone.
+    void offer(OfferedOutcome outcome) {
+        Key key = outcome.job.entity();
+        Kind kind = environment.kinds().named(key.kind());
+        if (kind == null || kind.inMemory) {
+            outcome.decline();
+            return;
+        }
+        Activation activation = table.checkOut(kind, key);
+        if (activation.offered != null
+                || activation.hasBacklog()
+                || (activation.running && runningCode(key).anyMatch(code -> code.isSlow(environment.nanos())))) {
+            outcome.decline();
+        } else {
+            activation.offered = outcome;
+        }
+        schedule(activation);
+    }
+
+    /// Returns whether it has started a turn, which also answers the held reads.
+    private boolean takeOffer(Activation activation, OfferedOutcome outcome) {
+        activation.offered = null;
+        Hold held = hold;
+        if (held == null
+                || inDoubt
+                || !outcome.isOpen()
+                || activation.hasBacklog()
+                || !tickets.tryAdmit(activation.key)) {
+            outcome.decline();
+            return false;
+        }
+        activation.admitted = true;
+        heldReads.releaseOutdated(activation.key, 0).forEach(request -> enqueue(activation, request));
+        start(group.newTurn(activation, held, outcome));
+        return true;
+    }
+
     void admitted(BackgroundTurns.Ticket ticket) {
         if (tickets.arrived(ticket)) {
             Activation activation =
@@ -197,7 +242,7 @@ final class ShardState {
     }
 
     private void schedule(Activation activation) {
-        if (activation.running) {
+        if (activation.running || (activation.offered != null && takeOffer(activation, activation.offered))) {
             return;
         }
         admit(activation);
@@ -219,15 +264,19 @@ final class ShardState {
             Optional<Item> carried = Optional.ofNullable(activation.carried)
                     .filter(message -> woken && isUnseen(message))
                     .map(CarriedMessage::message);
-            FencedTurn turn = group.newTurn(activation, hold, woken, carried);
-            activation.carried = null;
-            parked.remove(activation);
-            activation.woken = false;
-            activation.running = true;
-            turns.put(Self.spawnLink(turn), turn);
+            start(group.newTurn(activation, hold, woken, carried));
         } else {
             parked.add(activation);
         }
+    }
+
+    private void start(FencedTurn turn) {
+        Activation activation = turn.activation();
+        activation.carried = null;
+        parked.remove(activation);
+        activation.woken = false;
+        activation.running = true;
+        turns.put(Self.spawnLink(turn), turn);
     }
 
     private boolean isUnseen(CarriedMessage carried) {
@@ -314,7 +363,7 @@ final class ShardState {
                 switch (abort) {
                     case Abort.Fenced _ -> lost();
                     case Abort.InDoubt _ -> inDoubt = true;
-                    case Abort.NotRun _, Abort.Refused _, Abort.WriteRefused _ -> {}
+                    case Abort.NotRun _, Abort.Declined _, Abort.Refused _, Abort.WriteRefused _ -> {}
                 }
             }
         });

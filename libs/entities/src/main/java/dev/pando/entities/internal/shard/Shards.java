@@ -13,6 +13,7 @@ import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.ShardProtocol;
 import dev.pando.entities.internal.base.Times;
 import dev.pando.entities.internal.turn.CarriedMessage;
+import dev.pando.entities.internal.turn.OfferedOutcome;
 import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
@@ -134,6 +135,11 @@ public final class Shards implements TurnContext.Waker {
                     .ifPresentOrElse(
                             shard -> Self.send(shard, new CarriedMessage(key, message, startNanos)), () -> wake(key));
         }
+    }
+
+    @Override
+    public void offer(OfferedOutcome outcome) {
+        findHere(outcome.job.entity().shard()).ifPresentOrElse(shard -> Self.send(shard, outcome), outcome::decline);
     }
 
     @Override

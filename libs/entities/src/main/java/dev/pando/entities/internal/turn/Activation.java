@@ -49,6 +49,9 @@ public final class Activation {
     /// Null unless it came with the only wake-up since the last turn began.
     public @Nullable CarriedMessage carried;
 
+    /// Null unless it waits for the end of the running turn.
+    public @Nullable OfferedOutcome offered;
+
     public boolean running;
 
     /// Whether it has a ticket of the [BackgroundTurns]. Its turn reads this too.
@@ -71,6 +74,11 @@ public final class Activation {
 
     public boolean hasRequests() {
         return queue != null && !queue.isEmpty();
+    }
+
+    /// Whether anything but the reads of `await` waits for a turn.
+    public boolean hasBacklog() {
+        return woken || (queue != null && !queue.hasOnlyAwaitedReads());
     }
 
     public boolean hasWork() {

@@ -156,6 +156,14 @@ public abstract class FencedTurn implements ProcessBody {
         return resultOf(context.database().execute(operation));
     }
 
+    /// As [#execute], for an operation that has no token and so verifies none.
+    final Result executeUnguarded(Operation operation) {
+        boolean wasVerified = verified;
+        Result result = execute(operation);
+        verified = wasVerified;
+        return result;
+    }
+
     final Result resultOf(Committer.Outcome outcome) {
         return switch (outcome) {
             case Committer.Succeeded(Result result) -> {

@@ -16,6 +16,7 @@ import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.StoredTrace;
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.entities.internal.transition.Transition;
+import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
     private final Key key;
     private final @Nullable Object state;
     private final byte[] payload;
-    private final Origin origin;
+    private volatile Origin origin;
 
     // For errors, which may be reported while the handler still runs.
 
@@ -58,6 +59,11 @@ final class Handler implements Callable<Handler.Handled>, Transition.Destination
 
     Origin origin() {
         return origin;
+    }
+
+    /// Notes that the [OfferedOutcome] of this run has become a message.
+    void storedAs(Item message) {
+        origin = Origin.of(message);
     }
 
     String entityName() {

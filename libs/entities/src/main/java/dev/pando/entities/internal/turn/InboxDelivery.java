@@ -11,6 +11,7 @@ import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,12 +45,23 @@ final class InboxDelivery {
     /// handler's own item counts, so that one which keeps setting itself to the same time starves no other.
     private Instant earliestNewTimer = Instant.MAX;
 
+    private Optional<WorkingCopy.Evaluated> ofFirstItem = Optional.empty();
+
     InboxDelivery(FencedTurn turn, WorkingCopy entity) {
         this.turn = turn;
         this.entity = entity;
         this.activation = turn.activation;
         this.environment = turn.environment;
         this.attempts = turn.context.attempts();
+    }
+
+    static Result.Loaded inboxOf(Item onlyMessage) {
+        return new Result.Loaded(Optional.empty(), List.of(onlyMessage), Collections.emptyMap());
+    }
+
+    /// Takes the result of a handler that has run for the first item already.
+    void reuse(WorkingCopy.Evaluated evaluated) {
+        ofFirstItem = Optional.of(evaluated);
     }
 
     /// @param afterEach runs between the items
@@ -61,6 +73,7 @@ final class InboxDelivery {
         long sliceEnd = environment.nanos() + TIME_SLICE.toNanos();
         for (Item item : InboxOrder.merge(loaded)) {
             Next next = environment.nanos() - sliceEnd < 0 && !turn.hasErased() ? deliver(item) : Next.RELOAD;
+            ofFirstItem = Optional.empty();
             afterEach.run();
             continues = next == Next.RELOAD
                     || (next == Next.CONTINUE && !loaded.truncated().isEmpty());
@@ -120,13 +133,14 @@ final class InboxDelivery {
     }
 
     private Next attempt(Item item, boolean isCounted) {
-        Optional<Fault> fault = entity.run(entity.handler(item.payload(), Origin.of(item)), List.of(), (handled, _) -> {
-            noteNewTimers(item, handled.changes());
-            entity.pending().settled.add(attempts.succeeded(activation.key, item));
-            if (isStateTimeout(item)) {
-                entity.stateTimeoutEnded();
-            }
-        });
+        Optional<Fault> fault =
+                entity.conclude(ofFirstItem.orElseGet(() -> evaluate(item)), List.of(), (handled, _) -> {
+                    noteNewTimers(item, handled.changes());
+                    entity.pending().settled.add(attempts.succeeded(activation.key, item));
+                    if (isStateTimeout(item)) {
+                        entity.stateTimeoutEnded();
+                    }
+                });
         if (fault.isEmpty()) {
             return item.type() == Item.Type.MESSAGE ? afterRemoving(item) : Next.CONTINUE;
         }
@@ -146,6 +160,11 @@ final class InboxDelivery {
                     .ifPresent(at -> awaitRetry(item, at));
         }
         return Next.CONTINUE;
+    }
+
+    private WorkingCopy.Evaluated evaluate(Item item) {
+        Handler handler = entity.handler(item.payload(), Origin.of(item));
+        return new WorkingCopy.Evaluated(handler, entity.evaluate(handler, List.of()));
     }
 
     private Next afterRemoving(Item message) {

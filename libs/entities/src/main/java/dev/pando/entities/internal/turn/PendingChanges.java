@@ -2,6 +2,7 @@ package dev.pando.entities.internal.turn;
 
 import dev.pando.entities.internal.transition.Changeset;
 import dev.pando.sql.internal.entities.Changes;
+import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Row;
 import dev.pando.sql.internal.entities.Settlement;
@@ -44,6 +45,9 @@ final class PendingChanges {
     final List<Changes.Answer> answers = new ArrayList<>();
 
     Optional<Changes.Erasure> erasure = Optional.empty();
+
+    /// The job of an [OfferedOutcome].
+    Optional<Item> consumed = Optional.empty();
 
     /// The application's SQL. A request that has any commits alone.
     List<Write> writes = List.of();
@@ -104,6 +108,7 @@ final class PendingChanges {
 
     boolean hasEffects() {
         return cancelsAllTimers
+                || consumed.isPresent()
                 || !timers.isEmpty()
                 || !settled.isEmpty()
                 || !messages.isEmpty()

@@ -114,6 +114,12 @@ public final class RequestQueue {
         return size() == 0 && urgent == null;
     }
 
+    synchronized boolean hasOnlyAwaitedReads() {
+        return urgent == null
+                && Stream.concat(current.stream(), later.stream())
+                        .allMatch(request -> request.invoke().isAwaited());
+    }
+
     private int size() {
         return current.size() + later.size();
     }

@@ -6,7 +6,6 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Settlement;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,22 +26,37 @@ public final class Turn extends FencedTurn {
 
     private final boolean readsInbox;
     private final Optional<Item> carried;
+    private final Optional<OfferedOutcome> offer;
 
     /// @param carried stands for the inbox, see [CarriedMessage]
     public Turn(TurnContext context, Activation activation, Hold hold, boolean woken, Optional<Item> carried) {
         super(context, activation, hold);
         this.readsInbox = woken && carried.isEmpty();
         this.carried = carried;
+        this.offer = Optional.empty();
+    }
+
+    public Turn(TurnContext context, Activation activation, Hold hold, OfferedOutcome offer) {
+        super(context, activation, hold);
+        this.readsInbox = false;
+        this.carried = Optional.empty();
+        this.offer = Optional.of(offer);
     }
 
     @Override
     protected void work() {
+        try {
+            handleAll();
+        } finally {
+            offer.ifPresent(OfferedOutcome::decline);
+        }
+    }
+
+    private void handleAll() {
         var idempotent = new IdempotentAnswers(context, activation);
         Optional<Result.Loaded> loaded = load();
         loaded.ifPresent(found -> idempotent.loaded(found.answers()));
-        Optional<Result.Loaded> inbox = readsInbox
-                ? loaded
-                : carried.map(message -> new Result.Loaded(Optional.empty(), List.of(message), Collections.emptyMap()));
+        Optional<Result.Loaded> inbox = readsInbox ? loaded : carried.map(InboxDelivery::inboxOf);
         inbox.ifPresent(found -> found.inbox().forEach(this::noteSeen));
         context.background()
                 .measure(
@@ -60,6 +74,7 @@ public final class Turn extends FencedTurn {
         var entity = new WorkingCopy(this, header, idempotent);
         var requests = new RequestHandling(this, entity, idempotent);
         try {
+            offer.ifPresent(outcome -> new OutcomeDelivery(this, entity, outcome).deliver(requests::handleUrgent));
             requests.handleUrgent();
             if (inbox.isPresent()) {
                 new InboxDelivery(this, entity).deliver(inbox.get(), requests::handleUrgent);

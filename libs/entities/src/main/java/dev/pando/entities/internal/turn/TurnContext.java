@@ -36,6 +36,9 @@ public record TurnContext(
         /// @param startNanos before the transaction began
         void wake(Key key, Result result, long startNanos);
 
+        /// Declines the offer unless its entity's shard runs on this node.
+        void offer(OfferedOutcome outcome);
+
         /// Whether the entity's shard runs on this node.
         boolean isHere(Key key);
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,7 +23,7 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue, AtomicReferenc
     private static final Logger log = LoggerFactory.getLogger(Watchdog.class);
 
     /// The results of earlier requests wait this long for the next handler, to share its commit.
-    private static final Duration BATCH_DELAY_MAX = Duration.ofMillis(5);
+    static final Duration BATCH_DELAY_MAX = Duration.ofMillis(5);
 
     /// Below the default call timeout, so that the first deletion succeeds.
     static final Duration HUNG_THRESHOLD = Duration.ofSeconds(10);
@@ -31,13 +32,17 @@ record Watchdog(TurnContext context, Key key, RequestQueue queue, AtomicReferenc
 
     /// @param activity names what the code is doing, such as the class of a request
     <T> Ending<T> run(Callable<T> code, String activity, List<String> callers) {
-        return run(code, () -> activity, 0, callers, null);
+        return run(code, () -> activity, () -> 0, callers, null);
     }
 
     /// @param item the number of the item that the code handles, or 0
     /// @param ifSlow runs beside the code unless that returns at once
     <T> Ending<T> run(
-            Callable<T> code, Supplier<String> activity, long item, List<String> callers, @Nullable Runnable ifSlow) {
+            Callable<T> code,
+            Supplier<String> activity,
+            LongSupplier item,
+            List<String> callers,
+            @Nullable Runnable ifSlow) {
         long start = nanos();
         long timeout = context.environment().settings().handlerTimeout().toNanos();
         var chain = new CallChain(callers, new Address(context.region(), key));

@@ -119,6 +119,8 @@ final class WorkingCopy {
         void record(Handled handled, boolean changed);
     }
 
+    record Evaluated(Handler handler, UserProcess.Ending<Handled> ending) {}
+
     /// Runs a handler, and applies none of its changes.
     UserProcess.Ending<Handled> evaluate(Handler handler, List<String> callers) {
         // The afterCommit code of an in-memory entity can reach its state, and so must not run beside a handler.
@@ -129,9 +131,14 @@ final class WorkingCopy {
         }
         Runnable ifSlow =
                 pending.afterCommit.isEmpty() && !pending.hasEffects() && !pending.rowChanged ? null : this::commit;
+        return evaluate(handler, callers, ifSlow);
+    }
+
+    /// @param ifSlow runs beside the handler unless that returns at once
+    UserProcess.Ending<Handled> evaluate(Handler handler, List<String> callers, @Nullable Runnable ifSlow) {
         handlerStartNanos = environment.nanos();
-        UserProcess.Ending<Handled> ending =
-                watchdog.run(handler, handler::requestName, handler.origin().item(), callers, ifSlow);
+        UserProcess.Ending<Handled> ending = watchdog.run(
+                handler, handler::requestName, () -> handler.origin().item(), callers, ifSlow);
         if (ending instanceof UserProcess.Returned<Handled>(Handled handled)) {
             activation.decoded = handled.changes().decoded().orElse(null);
         }
@@ -140,14 +147,17 @@ final class WorkingCopy {
 
     /// Runs a handler. Either all its changes are applied, or it returns why none are.
     Optional<Fault> run(Handler handler, List<String> callers, Success success) {
-        UserProcess.Ending<Handled> ending = evaluate(handler, callers);
+        return conclude(new Evaluated(handler, evaluate(handler, callers)), callers, success);
+    }
+
+    /// As [#run], for the handler that was evaluated last.
+    Optional<Fault> conclude(Evaluated evaluated, List<String> callers, Success success) {
+        Handler handler = evaluated.handler();
         long end = environment.nanos();
-        Optional<Fault> failure = switch (ending) {
+        Optional<Fault> failure = switch (evaluated.ending()) {
             case UserProcess.Threw<Handled>(Fault fault) -> Optional.of(fault);
             case UserProcess.Returned<Handled>(Handled handled) -> {
-                if (PendingChanges.isLarge(handled.changes())
-                        || !handled.changes().writes().isEmpty()
-                        || activation.failures().isIsolated()) {
+                if (needsOwnCommit(handled)) {
                     yield applyAlone(handler, handled, callers, success);
                 }
                 success.record(handled, apply(handler, handled, callers));
@@ -169,6 +179,28 @@ final class WorkingCopy {
                             failure.filter(fault -> !fault.isRefusal()).isPresent());
         }
         return failure;
+    }
+
+    boolean needsOwnCommit(Handled handled) {
+        return PendingChanges.isLarge(handled.changes())
+                || !handled.changes().writes().isEmpty()
+                || activation.failures().isIsolated();
+    }
+
+    /// Commits the turn's first handler with the deletion of its job, or undoes it if the store declines.
+    void commitOutcome(OfferedOutcome offer, Evaluated evaluated) {
+        TurnProgress before = progress.snapshot(activation);
+        pending.consumed = Optional.of(offer.job.item());
+        pending.afterCommit.add(offer::confirm);
+        var _ = conclude(evaluated, List.of(), (_, _) -> {});
+        try {
+            commit();
+        } catch (FencedTurn.Aborted e) {
+            if (!(e.abort instanceof Abort.Declined)) {
+                throw e;
+            }
+            progress = before;
+        }
     }
 
     /// Gives a handler a commit of its own, so that a commit that cannot succeed fails only its request.
@@ -350,8 +382,8 @@ final class WorkingCopy {
                 : Optional.empty();
         List<Changes.Answer> answers = isDurable ? changes.answers : List.of();
         if (row.isPresent() || changes.hasEffects() || !answers.isEmpty()) {
-            var commit =
-                    new Operation.Commit(activation.key, turn.token(), changes.toChanges(row, answers), peeks(changes));
+            var commit = new Operation.Commit(
+                    activation.key, turn.token(), changes.toChanges(row, answers), peeks(changes), changes.consumed);
             Result result = turn.resultOf(awaitCommit(commit, changes));
             if (changes.isLarge()) {
                 activation.failures().largeCommitEnded(true);

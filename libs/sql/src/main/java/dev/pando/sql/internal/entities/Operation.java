@@ -112,7 +112,15 @@ public sealed interface Operation {
     }
 
     /// Writes the changes of an entity. Gives [Result.Done] or [Result.Peeked].
-    record Commit(Key key, long token, Changes changes, List<Key> peeks) implements Guarded {
+    ///
+    /// @param consumed a job whose outcome the changes have handled, and which the commit deletes. If that is gone,
+    ///     or the entity has an available item, nothing changes and the result is [Result.Declined]
+    record Commit(Key key, long token, Changes changes, List<Key> peeks, Optional<Item> consumed) implements Guarded {
+
+        public Commit(Key key, long token, Changes changes, List<Key> peeks) {
+            this(key, token, changes, peeks, Optional.empty());
+        }
+
         public Commit(Key key, long token, Changes changes) {
             this(key, token, changes, List.of());
         }

@@ -24,6 +24,9 @@ public sealed interface Result {
         public static final Claimed NOTHING = new Claimed(List.of(), Map.of());
     }
 
+    /// See [Operation.Commit#consumed].
+    record Declined() implements Result {}
+
     /// The shard has another token.
     record Fenced() implements Result {}
 

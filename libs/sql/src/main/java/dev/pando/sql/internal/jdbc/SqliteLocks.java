@@ -12,6 +12,7 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public final class SqliteLocks {
 
     /// Unlike a stale snapshot, these end if a statement waits.
     private static final Set<SQLiteErrorCode> LOCKED =
-            Set.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_BUSY_RECOVERY);
+            EnumSet.of(SQLiteErrorCode.SQLITE_BUSY, SQLiteErrorCode.SQLITE_BUSY_RECOVERY);
 
     /// The size of each log that a reader has kept from being truncated, at the last attempt.
     private static final Map<Path, Long> BLOCKED_LOGS = new ConcurrentHashMap<>();

@@ -251,3 +251,28 @@ begin
     end loop;
 end
 $$;
+
+-- ---- Outcomes
+
+-- Deletes the jobs whose outcomes the commits of this transaction have handled. If a job is gone, or an item of its
+-- entity comes first, the later functions skip that commit, which has a guard of its own. Only "part" and "n" are set.
+create or replace function pando_entity_consume_jobs(
+    in_now bigint, job_guard integer[], job_nr bigint[], job_id text[], job_owner bytea[],
+    mark_owner bytea[] default null, mark_nr bigint[] default null
+) returns setof pando_entity_result language plpgsql set lock_timeout = '20ms'
+as $$
+declare
+    fenced boolean[] := current_setting('pando.fenced');
+    behind bigint[] := array(select i.n from pando_entity_read_items(in_now, 1, 0, job_owner, mark_owner, mark_nr) i);
+begin
+    for j in 1 .. cardinality(job_nr) loop
+        continue when fenced[job_guard[j]];
+        delete from pando_entity_item where nr = job_nr[j] and name = job_id[j] and j <> all(behind);
+        if not found then
+            fenced[job_guard[j]] := true;
+            perform set_config('pando.fenced', fenced::text, true);
+            return next ('declined', job_guard[j], null, null, null, null, null, null, null)::pando_entity_result;
+        end if;
+    end loop;
+end
+$$;

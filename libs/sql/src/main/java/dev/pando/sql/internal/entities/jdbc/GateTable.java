@@ -4,12 +4,13 @@ import dev.pando.sql.internal.entities.Gate;
 import dev.pando.sql.internal.jdbc.Product;
 import java.sql.SQLException;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// The [Gate]s of the classes that have a rate or were paused.
 record GateTable(Statements sql, int cluster) {
 
     Set<String> paused() throws SQLException {
-        return Set.copyOf(sql.list(
+        return new TreeSet<>(sql.list(
                 "select name from pando_entity_gate where cluster = ? and paused", row -> row.getString(1), cluster));
     }
 

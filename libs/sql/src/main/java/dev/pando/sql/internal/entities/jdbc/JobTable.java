@@ -14,11 +14,11 @@ import java.sql.SQLException;
 /// **Problem.** Waiting and running must cost no writes, a dead node's jobs must resume soon, and release 0.3 must run
 /// the actions but never see a job.
 ///
-/// **Approach.** Each class has a queue in one index. A claim marks a row with its holder, and lives by that holder's
-/// lease, so the renewal of the lease renews all claims. An action keeps the statuses that release 0.3 knows, and looks
-/// postponed while it is claimed. A job has a status that no query of that release selects.
+/// **Approach.** Each class has a queue in one index. A claim marks a row with its holder, and lives by that
+/// holder's lease, so the renewal of the lease renews all claims. An action keeps the statuses that release 0.3
+/// knows, and looks postponed while it is claimed. A job has a status that no query of that release selects.
 ///
-/// **Invariant.** An outcome is inserted only by the transaction that deletes its job.
+/// **Invariant.** An outcome is inserted or handled only by the transaction that deletes its job.
 record JobTable(Statements sql, int cluster) {
 
     static final String UNCLAIMED = """
@@ -36,10 +36,13 @@ record JobTable(Statements sql, int cluster) {
     }
 
     /// The id is part of the condition, because a restored database issues numbers again.
+    boolean delete(Item job) throws SQLException {
+        return sql.update("delete from pando_entity_item where nr = ? and name = ?", job.number(), job.name()) == 1;
+    }
+
     void finish(Operation.Finish finish, long now) throws SQLException {
         Item job = finish.job().item();
-        if (sql.update("delete from pando_entity_item where nr = ? and name = ?", job.number(), job.name()) == 1
-                && finish.outcome().isPresent()) {
+        if (delete(job) && finish.outcome().isPresent()) {
             var outcome = NewItem.of(
                     cluster,
                     finish.job().entity(),

@@ -123,6 +123,7 @@ final class PostgresBatch {
     private static final class Output {
         final BitSet fencedReads = new BitSet();
         final BitSet fencedWrites = new BitSet();
+        final BitSet declined = new BitSet();
         final BitSet omittedRows = new BitSet();
         final Map<Integer, Set<Item.Type>> omittedItems = new HashMap<>();
         final Map<Integer, Row> rows = new HashMap<>();
@@ -174,12 +175,18 @@ final class PostgresBatch {
             }
             case Operation.Load load -> load(load);
             case Operation.Commit commit -> {
-                int guard = writeGuards.positionOf(commit);
+                int guard = commit.consumed().isPresent()
+                        ? writeGuards.arguments.add(commit.shard(), commit.token())
+                        : writeGuards.positionOf(commit);
+                commit.consumed().ifPresent(job -> jobs.addConsumed(guard, commit.key(), job, floors));
                 commit(guard, commit.key(), commit.changes());
                 Outcome peeked = peek(commit);
                 yield output -> {
                     if (output.fencedWrites.get(guard)) {
                         return new Result.Fenced();
+                    }
+                    if (output.declined.get(guard)) {
+                        return new Result.Declined();
                     }
                     floors.committed(commit);
                     return peeked.in(output);
@@ -359,6 +366,7 @@ final class PostgresBatch {
                 readAnswers);
 
         calls.addIfUsed("pando_entity_fence", List.of(cluster), writeGuards.arguments);
+        jobs.addConsumption(calls, now);
         calls.addIfUsed("pando_entity_write_rows", List.of(cluster, now), rows);
         calls.addIfUsed("pando_entity_copy_as_dead", List.of(cluster, now), deadCopies);
         calls.addIfUsed("pando_entity_write_outcomes", List.of(cluster, now, ITEMS_MAX), done, delays);
@@ -403,6 +411,7 @@ final class PostgresBatch {
         switch (part) {
             case "read fenced" -> output.fencedReads.set(position);
             case "write fenced" -> output.fencedWrites.set(position);
+            case "declined" -> output.declined.set(position);
             case "row omitted" -> output.omittedRows.set(position);
             case "item omitted" ->
                 output.omittedItems

@@ -26,6 +26,9 @@ final class PostgresJobs {
 
     private final ArrayArguments finished =
             new ArrayArguments("job", "nr int8", "id text", "sender text", "digest bytea", "outcome bytea");
+    private final ArrayArguments consumed =
+            new ArrayArguments("job", "guard int4", "nr int8", "id text", "owner bytea");
+    private final ArrayArguments consumerMarks = InboxFloors.newMarks();
     private final ArrayArguments failures = new ArrayArguments(
             "failure", "nr int8", "claim int8", "attempts int4", "until int8", "error bytea", "keeps_claim bool");
     private final ArrayArguments demands = new ArrayArguments(
@@ -88,6 +91,18 @@ final class PostgresJobs {
                     demand.head().number(),
                     demand.head().retryMicros());
         }
+    }
+
+    /// @param guard of this commit alone
+    void addConsumed(int guard, Key entity, Item job, InboxFloors floors) {
+        byte[] owner = Columns.owner(cluster, entity);
+        consumed.add(guard, job.number(), job.name(), owner);
+        floors.addMarks(entity, owner, consumerMarks);
+    }
+
+    /// It must come between the check of the tokens and the changes.
+    void addConsumption(FunctionCalls calls, long now) {
+        calls.addIfUsed("pando_entity_consume_jobs", List.of(now), consumed, consumerMarks);
     }
 
     boolean mayWaitForLock() {

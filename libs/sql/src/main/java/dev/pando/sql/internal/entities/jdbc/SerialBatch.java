@@ -129,6 +129,11 @@ final class SerialBatch {
             return FENCED;
         }
         Key key = commit.key();
+        if (commit.consumed().isPresent()
+                && !(items.read(key, now).isEmpty()
+                        && jobs.delete(commit.consumed().get()))) {
+            return new Result.Declined();
+        }
         Changes changes = commit.changes();
         if (changes.row().isPresent()) {
             entities.write(key, changes.row().get(), now);
