@@ -24,6 +24,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -156,17 +157,18 @@ public final class Catalog {
     }
 
     private Stream<List<StoreQuery.State>> statePages(Kind kind, String region) {
-        Function<Optional<String>, List<StoreQuery.State>> pageAfter = after -> {
-            StoreQuery.Result result = router.query(region, new StoreQuery.States(kind.name, after, PAGE));
+        BiFunction<Optional<String>, Integer, List<StoreQuery.State>> pageAfter = (after, size) -> {
+            StoreQuery.Result result = router.query(region, new StoreQuery.States(kind.name, after, size));
             if (result instanceof StoreQuery.StatePage page) {
                 return page.states();
             }
             throw unavailable("the states of " + kind.name, result, "");
         };
         return Stream.iterate(
-                pageAfter.apply(Optional.empty()),
+                pageAfter.apply(Optional.empty(), PAGE),
                 page -> !page.isEmpty(),
-                page -> pageAfter.apply(Optional.of(page.getLast().id())));
+                // The database also reads the rows that do not fit into the bytes of a page.
+                page -> pageAfter.apply(Optional.of(page.getLast().id()), Math.min(2 * page.size(), PAGE)));
     }
 
     @SuppressWarnings("unchecked") // the format checks the state's class
