@@ -32,6 +32,8 @@
     <dependency>
       <groupId>dnsjava</groupId>
       <artifactId>dnsjava</artifactId>
+      <!-- The jar has a copy of it. -->
+      <optional>true</optional>
     </dependency>
     <!-- What is logged is a promise too. -->
     <dependency>
@@ -48,6 +50,61 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Shading needs a jar that has not been shaded yet. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <forceCreation>true</forceCreation>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- dnsjava's jar registers a name resolver for the whole JVM, whose class only a multi-release jar shows. In
+             a user's shaded jar every look-up would fail (dnsjava/dnsjava#329), so users get a copy without it. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>3.6.2</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>dnsjava:dnsjava</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>dnsjava:dnsjava</artifact>
+                  <includes>
+                    <include>org/xbill/DNS/**</include>
+                    <include>META-INF/LICENSE</include>
+                    <!-- For vulnerability scanners. -->
+                    <include>META-INF/maven/**</include>
+                  </includes>
+                  <excludes>
+                    <exclude>org/xbill/DNS/dnssec/**</exclude>
+                    <exclude>org/xbill/DNS/spi/**</exclude>
+                    <exclude>org/xbill/DNS/tools/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>org.xbill.DNS</pattern>
+                  <shadedPattern>dev.pando.cluster.internal.dnsjava</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Integration tests run in the module `it`. -->
         <artifactId>maven-failsafe-plugin</artifactId>

@@ -52,6 +52,9 @@ final class ChangedTypesTest {
         enum Tier
         """;
 
+    private static final String NULLABLE =
+            "@java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface Nullable {}";
+
     private static final String MIGRATED = edit("int cents", "BigDecimal cents", "enum Tier", MIGRATION);
 
     /// @param verdict empty for a safe change
@@ -71,6 +74,20 @@ final class ChangedTypesTest {
         change("named type", edit("record Add", "@WireName(\"Account$Add\") record Deposit"));
         change("named entity", "@WireName(\"Account\") " + edit("Account", "Wallet"));
         change("replaced field", edit("record State(int cents", "@RemovedFields(\"cents\") record State(int points"));
+        change("added nullable field", edit("String name", "String name, @Nullable String mail") + NULLABLE);
+        change("nullable text", edit("String name", "@Nullable String name") + NULLABLE, "one-way", "@Nullable String");
+        change(
+                "nullable number",
+                edit("int cents", "@Nullable Integer cents") + NULLABLE,
+                "breaking",
+                "default of `cents`",
+                "pando.migrate");
+        change("generic record", edit("Owner(String", "Owner<T>(T", "List<Owner>", "List<Owner<String>>"));
+        change(
+                "another type argument",
+                edit("Owner(String", "Owner<T>(T", "List<Owner>", "List<Owner<Long>>"),
+                "breaking",
+                "Owner.name");
         change("removed text", edit("String name", ""), "one-way", "`name`");
         change("added constant", edit("GOLD", "GOLD, STAFF"), "one-way", "`STAFF`");
         change(

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One class of entity on one node.
@@ -91,7 +92,14 @@ public final class Kind {
 
     /// The types of the state. Those of an in-memory entity need to be serializable only once a caller reads it.
     public Protocols stateProtocols() {
-        return Protocols.of(TypeArguments.classesOf(type, Entity.class, 1).toArray(Class<?>[]::new));
+        return new Protocols(withTypeArguments(TypeArguments.classesOf(type, Entity.class, 1)), List.of());
+    }
+
+    /// Adds the entity if one of the types is generic, because the codec finds the arguments in its declaration.
+    List<Class<?>> withTypeArguments(List<Class<?>> types) {
+        return types.stream().anyMatch(each -> each.getTypeParameters().length > 0)
+                ? Stream.<Class<?>>concat(types.stream(), Stream.of(type)).toList()
+                : types;
     }
 
     private void addNested(Class<?> outer, List<Class<?>> types) {

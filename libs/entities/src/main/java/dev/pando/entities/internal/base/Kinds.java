@@ -92,11 +92,7 @@ public final class Kinds {
                     + " would both be stored as '" + kind.name + "'. Rename the new one, or give it a @WireName");
         }
         byType.put(kind.type, kind);
-        protocols.addAll(kind.protocols());
-        if (kind.protocols().stream().anyMatch(type -> type.getTypeParameters().length > 0)) {
-            // The codec finds their type arguments in the entity's declaration.
-            protocols.add(kind.type);
-        }
+        protocols.addAll(kind.withTypeArguments(kind.protocols()));
         declared.addAll(kind.protocols());
     }
 

@@ -92,18 +92,10 @@ public final class Transactions {
 
     /// As [#read], for a short query that must not wait for a connection behind slow commits.
     public <T> T readUrgently(Work<T> work) throws Failure {
-        return JtaIsolation.run(
-                source, () -> inSession(Sessions.Use.URGENT, session -> transact(session, Mode.READ, work)));
+        return inSession(Sessions.Use.URGENT, session -> transact(session, Mode.READ, work));
     }
 
     public <T> T run(Mode mode, Work<T> work) throws Failure {
-        // Only Pando's own threads use the other modes.
-        return mode == Mode.READ || mode == Mode.WRITE
-                ? JtaIsolation.run(source, () -> runOnThisThread(mode, work))
-                : runOnThisThread(mode, work);
-    }
-
-    private <T> T runOnThisThread(Mode mode, Work<T> work) throws Failure {
         boolean urgent = mode == Mode.UNSYNCED_WRITE || mode == Mode.SELF_CONTAINED_RENEWAL;
         return inSession(urgent ? Sessions.Use.URGENT : Sessions.Use.ORDINARY, session -> {
             if (mode != Mode.UNSYNCED_WRITE || session.product() != Product.SQLITE) {
@@ -141,6 +133,13 @@ public final class Transactions {
 
     /// Runs work that ends its own transaction, unless it fails.
     <T> T inSession(Sessions.Use use, SessionWork<T> work) throws Failure {
+        // The application's SQL runs on a thread of Pando already, and needs that thread's context.
+        return use == Sessions.Use.APPLICATION || use == Sessions.Use.LOCK_WAIT
+                ? inLiveSession(use, work)
+                : JtaIsolation.run(source, () -> inLiveSession(use, work));
+    }
+
+    private <T> T inLiveSession(Sessions.Use use, SessionWork<T> work) throws Failure {
         for (int attempt = 1; ; attempt++) {
             try {
                 return inOneSession(use, work);

@@ -1,0 +1,91 @@
+package shop;
+
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.Pando;
+import dev.pando.core.Step;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.runtime.QuarkusApplication;
+import io.quarkus.runtime.annotations.QuarkusMain;
+import jakarta.enterprise.context.control.ActivateRequestContext;
+import jakarta.enterprise.event.Observes;
+import io.quarkus.runtime.ShutdownEvent;
+import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+
+/// Starts and uses Pando inside a JTA transaction, whose rollback must undo only the message of its outbox.
+@QuarkusMain
+public class Shop implements QuarkusApplication {
+    record Counter(String id) implements Entity<Counter.Add, Long> {
+        record Add(long n) implements Ask<Counter, Long> {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Add add, Long sum) {
+            return Step.reply(add, sum + add.n(), sum + add.n());
+        }
+    }
+
+    static class PandoProducer {
+        @Produces
+        @Singleton
+        Pando start(DataSource source) {
+            return Pando.builder(Counter.class).shutdownHook(false).start(source);
+        }
+
+        void stop(@Observes ShutdownEvent event, Pando pando) {
+            pando.close();
+        }
+    }
+
+    @Inject
+    Instance<Pando> lazily;
+
+    @Inject
+    DataSource source;
+
+    @ActivateRequestContext
+    @Override
+    public int run(String... arguments) throws SQLException {
+        var ada = new Counter("ada");
+        QuarkusTransaction.begin();
+        Pando pando = lazily.get();
+        expect(1L, pando.call(ada, new Counter.Add(1)));
+        expect(List.of(ada), pando.ids(Counter.class).toList());
+        expect(1L, pando.states(Counter.class).count());
+        expect(List.of(), pando.inspect(ada).items());
+        expect(List.of(), pando.deadLetters(0, 1));
+        send(pando, ada, 10);
+        QuarkusTransaction.rollback();
+
+        QuarkusTransaction.begin();
+        send(pando, ada, 100);
+        QuarkusTransaction.commit();
+        expect(
+                101L,
+                pando.awaitState(ada, sum -> sum > 1, Duration.ofSeconds(60)).orElseThrow());
+        return 0;
+    }
+
+    private void send(Pando pando, Counter counter, long n) throws SQLException {
+        try (var connection = source.getConnection()) {
+            pando.outbox(connection).send(counter, new Counter.Add(n));
+        }
+    }
+
+    private static void expect(Object expected, Object actual) {
+        if (!expected.equals(actual)) {
+            throw new IllegalStateException("expected " + expected + ", got " + actual);
+        }
+    }
+}
