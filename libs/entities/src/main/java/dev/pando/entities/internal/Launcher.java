@@ -6,6 +6,7 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.LeaseStore;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
+import dev.pando.core.StateStoreException;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
@@ -14,8 +15,10 @@ import dev.pando.entities.internal.base.Settings;
 import dev.pando.entities.internal.base.StartGate;
 import dev.pando.sql.DatabaseCluster;
 import dev.pando.sql.internal.jdbc.ImmediateTransactions;
+import dev.pando.sql.internal.jdbc.SqliteFormat;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -38,7 +41,7 @@ public final class Launcher {
 
     public static Pando start(Settings settings, Path folder, Function<Lifecycle, Pando> facade) {
         Kinds kinds = new Kinds(settings, false);
-        return start(settings, kinds, Settings.databaseIn(folder), facade);
+        return start(settings, kinds, databaseIn(folder), facade);
     }
 
     public static Pando start(Settings settings, DataSource database, Function<Lifecycle, Pando> facade) {
@@ -90,6 +93,17 @@ public final class Launcher {
             databases.close();
             throw e;
         }
+    }
+
+    /// The application reaches a folder's database through Pando, so a new one can have the portable format.
+    private static DataSource databaseIn(Path folder) {
+        DataSource database = Settings.databaseIn(folder);
+        try {
+            SqliteFormat.PORTABLE.applyIfNew(database);
+        } catch (SQLException e) {
+            throw new StateStoreException("cannot open " + database + ": " + e.getMessage(), true, e);
+        }
+        return database;
     }
 
     private static String randomName() {

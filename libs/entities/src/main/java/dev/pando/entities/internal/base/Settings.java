@@ -9,14 +9,11 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Resources;
-import dev.pando.core.StateStoreException;
 import dev.pando.core.Supervisable;
 import dev.pando.core.wire.ValueCodec;
 import dev.pando.sql.SqliteDatabase;
-import dev.pando.sql.internal.jdbc.SqliteFormat;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,13 +65,7 @@ public record Settings(
     }
 
     public static DataSource databaseIn(Path folder) {
-        DataSource database = SqliteDatabase.at(folder.resolve(DATABASE_FILE));
-        try {
-            SqliteFormat.PORTABLE.applyIfNew(database);
-        } catch (SQLException e) {
-            throw new StateStoreException("cannot open " + database + ": " + e.getMessage(), true, e);
-        }
-        return database;
+        return SqliteDatabase.at(folder.resolve(DATABASE_FILE));
     }
 
     public static Optional<DataSource> existingDatabaseIn(Path folder) {
