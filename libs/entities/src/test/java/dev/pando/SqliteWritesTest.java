@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.core.Step;
+import dev.pando.sql.internal.entities.Write;
 import dev.pando.sql.internal.jdbc.Product;
 import dev.pando.tools.Jdbc;
 import dev.pando.tools.Logs;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.OffsetTime;
+import java.util.Calendar;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.TimeZone;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,6 +77,30 @@ final class SqliteWritesTest {
             Jdbc.execute(pando.dataSource()::getConnection, "delete from owners");
             assertThat(vouchers(pando)).isEmpty();
         }
+    }
+
+    @Test
+    void sqlitesOwnTimesAreReadAsUtcInAnyZone() throws SQLException {
+        try (Pando pando = node().start(folder);
+                var connection = pando.dataSource().getConnection();
+                var sql = connection.createStatement();
+                var row = sql.executeQuery("select datetime('" + EXPIRY + "'), '10:00+02:00'")) {
+            assertThat(row.next()).isTrue();
+
+            assertThat(row.getTimestamp(1, Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo")))
+                            .toInstant())
+                    .isEqualTo(EXPIRY);
+            assertThat(row.getObject(1, Instant.class)).isEqualTo(EXPIRY);
+            assertThat(row.getObject(2, OffsetTime.class)).hasToString("10:00+02:00");
+        }
+    }
+
+    @Test
+    void anIllFormedLocaleIsRefused() {
+        assertThat(Write.Statement.of(Shop.AUDIT, Locale.of("de_DE")).invalidParameter())
+                .get()
+                .asString()
+                .contains("parameter 1", "Locale.forLanguageTag");
     }
 
     @Test

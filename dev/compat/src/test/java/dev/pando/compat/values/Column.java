@@ -32,7 +32,7 @@ enum Column {
     FLOATING("double precision", Double.class),
     FLAG("boolean", Boolean.class),
     BYTES("bytea", byte[].class),
-    ID("uuid", String.class),
+    ID("uuid", UUID.class),
     INSTANT("timestamptz", Timestamp.class),
     DATE("date", Date.class),
     TIME("time", LocalTime.class),
@@ -57,7 +57,6 @@ enum Column {
     /// The first column of a row, as a value that a query can bind again.
     Object read(ResultSet row) throws SQLException {
         return switch (this) {
-            case ID -> UUID.fromString(row.getString(1));
             case DECIMAL -> row.getBigDecimal(1).stripTrailingZeros();
             case BYTES -> row.getBytes(1);
             default -> row.getObject(1, javaType);

@@ -37,7 +37,7 @@ public abstract class WireAccess {
     /// @param unknown the stored fields that the type does not have, without its `@RemovedFields`
     public record Decoded(Object value, boolean exact, boolean migrated, List<UnknownField> unknown) {}
 
-    /// A stored field that its record does not have.
+    /// A stored field that its record does not have. That of a Kotlin class never counts as zero or null.
     ///
     /// @param isZero whether it is zero, false or empty
     /// @param isNull whether it is null or an empty `Optional`

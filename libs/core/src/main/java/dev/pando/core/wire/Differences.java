@@ -61,7 +61,7 @@ final class Differences {
         return extended.isEmpty()
                 ? List.of()
                 : extended.stream()
-                        .flatMap(each -> each.unknown().describe(each.missing()))
+                        .flatMap(each -> each.unknown().describe(each.record().getClass(), each.missing()))
                         .distinct()
                         .toList();
     }

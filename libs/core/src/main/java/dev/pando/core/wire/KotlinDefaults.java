@@ -19,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 record KotlinDefaults(MethodHandle constructor) {
     private static final String MARKER = "kotlin.jvm.internal.DefaultConstructorMarker";
 
+    static boolean isKotlin(Class<?> type) {
+        return Stream.of(type.getAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
+    }
+
     /// Empty for a record without default values.
     static Optional<KotlinDefaults> of(Class<?> type, List<Class<?>> properties) throws IllegalAccessException {
         List<String> expected = new ArrayList<>();

@@ -5,7 +5,6 @@ import java.lang.reflect.Type;
 import java.time.Clock;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
-import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collection;
 import java.util.Date;
@@ -169,18 +168,13 @@ final class Remedies {
     }
 
     private static String asRecord(Class<?> type) {
-        return isKotlin(type)
+        return KotlinDefaults.isKotlin(type)
                 ? "make it a @JvmRecord data class (an enum if it has no properties)"
                 : "make it a record";
     }
 
     private static boolean isNameless(Class<?> type) {
         return type.isHidden() || type.isSynthetic() || type.isAnonymousClass();
-    }
-
-    private static boolean isKotlin(Class<?> type) {
-        return Arrays.stream(type.getAnnotations())
-                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
     }
 
     private static boolean isOfJdk(Class<?> type) {

@@ -20,7 +20,9 @@ record UnknownFields(Definition definition, List<OpaqueValue> values) {
                 .toList();
     }
 
-    Stream<WireAccess.UnknownField> describe(List<String> missing) {
+    Stream<WireAccess.UnknownField> describe(Class<?> record, List<String> missing) {
+        // Only the build that has a Kotlin property knows its default.
+        boolean hasImplicitDefaults = !KotlinDefaults.isKotlin(record);
         int known = definition.size() - values.size();
         return IntStream.range(0, values.size()).mapToObj(i -> {
             var out = new WireWriter();
@@ -28,8 +30,8 @@ record UnknownFields(Definition definition, List<OpaqueValue> values) {
             return new WireAccess.UnknownField(
                     definition.type(),
                     definition.member(known + i),
-                    values.get(i).isDefault(),
-                    values.get(i).isNull(),
+                    hasImplicitDefaults && values.get(i).isDefault(),
+                    hasImplicitDefaults && values.get(i).isNull(),
                     Literals.spell(out),
                     missing);
         });

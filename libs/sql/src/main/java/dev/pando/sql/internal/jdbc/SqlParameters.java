@@ -80,7 +80,7 @@ public enum SqlParameters {
             case Object _ when this == UNCHECKED -> value;
             case Optional<?> maybe -> convertOne(maybe.orElse(null));
             case String _, Character _, URI _, Currency _, ZoneId _, YearMonth _, MonthDay _ -> text(value.toString());
-            case Locale locale -> locale.toLanguageTag();
+            case Locale locale -> languageTag(locale);
             case Year year -> year.getValue();
             case Byte number -> number.shortValue();
             case BigInteger number -> new BigDecimal(number);
@@ -105,6 +105,14 @@ public enum SqlParameters {
                     "has the character U+0000, which SQL text cannot hold. Remove it, or pass bytes");
         }
         return text;
+    }
+
+    private static String languageTag(Locale locale) {
+        String tag = locale.toLanguageTag();
+        if (!Locale.forLanguageTag(tag).equals(locale)) {
+            throw new IllegalArgumentException("is a Locale without a language tag. Use Locale.forLanguageTag");
+        }
+        return tag;
     }
 
     private Number floating(Number number) {

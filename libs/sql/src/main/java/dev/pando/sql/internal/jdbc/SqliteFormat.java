@@ -87,10 +87,12 @@ public enum SqliteFormat {
         if (of(connection) == UNCHECKED && hasTable(connection, "pando_*")) {
             log.warn(
                     "{} keeps the behaviour of Pando 0.4: writes ignore foreign keys, store any object as its text,"
-                        + " and store times that compare wrongly. To switch, stop all nodes, convert the times in your"
-                        + " tables, and run 'pragma application_id = {}'. See 'SQLite files' in the manual's reference"
-                        + " of values",
+                        + " and store times that compare wrongly. To fix the first two, stop all nodes and run 'pragma"
+                        + " application_id = {}'. If your code gets all its connections through Pando, convert the"
+                        + " stored times and run 'pragma application_id = {}' to fix all three. See 'SQLite files' in"
+                        + " the manual's reference of values",
                     new SqliteLocks(connection).file(),
+                    CHECKED.applicationId,
                     PORTABLE.applicationId);
         }
     }

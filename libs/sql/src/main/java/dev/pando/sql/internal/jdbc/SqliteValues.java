@@ -17,6 +17,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -26,6 +27,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// The driver writes a `Timestamp` as a number, and an `Instant` as a text of varying length that it cannot read. Here
 /// each instant is a text in UTC with six decimals, and all times are rounded to microseconds, as on PostgreSQL.
 ///
-/// It also reads a decimal of up to 15 digits as it was written. The driver would show the error of its `double`.
+/// It also reads a `UUID`, and a decimal of up to 15 digits without the error of its `double`.
 final class SqliteValues {
     private static final DateTimeFormatter INSTANT =
             new DateTimeFormatterBuilder().appendInstant(6).toFormatter(Locale.ROOT);
@@ -43,6 +45,8 @@ final class SqliteValues {
     private static final List<String> SETTERS = List.of("setObject", "setTimestamp", "setDate", "setTime");
     private static final List<Class<?>> RESULTS = List.of(
             BigDecimal.class,
+            UUID.class,
+            OffsetTime.class,
             Instant.class,
             OffsetDateTime.class,
             LocalDateTime.class,
@@ -101,9 +105,14 @@ final class SqliteValues {
                         : call.proceed();
             }
             try {
-                return convert(parse(stored.toString(), zoneOf(call)), wanted);
-            } catch (DateTimeException _) {
-                // The driver reads its own numbers, and the texts of SQLite's functions.
+                if (wanted == UUID.class) {
+                    return UUID.fromString(stored.toString());
+                }
+                return wanted == OffsetTime.class
+                        ? OffsetTime.parse(stored.toString())
+                        : convert(parse(stored.toString(), zoneOf(call)), wanted);
+            } catch (DateTimeException | IllegalArgumentException _) {
+                // The driver reads its own numbers, or reports the error.
             }
         }
         return call.proceed();
@@ -158,6 +167,10 @@ final class SqliteValues {
     private record Parsed(Instant instant, LocalDateTime local, ZoneId zone) {}
 
     private static Parsed parse(String text, ZoneId zone) {
+        // SQLite's own functions, such as current_timestamp, write UTC with a space.
+        if (text.contains(" ")) {
+            return parse(text.replace(' ', 'T') + "Z", zone);
+        }
         if (text.endsWith("Z")) {
             Instant instant = Instant.parse(text);
             return new Parsed(instant, LocalDateTime.ofInstant(instant, zone), zone);
