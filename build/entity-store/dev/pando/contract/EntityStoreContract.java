@@ -473,7 +473,8 @@ public abstract class EntityStoreContract {
         assertThat(claim(BOB, 9, 3)).isEmpty();
         assertThat(store.jobs().survey(NOW, 9).queues())
                 .usingRecursiveFieldByFieldElementComparatorIgnoringFields("head")
-                .containsExactly(new JobSurvey.Queue(QUEUE, "Account", true, Optional.of(NOW), 1, JobSurvey.Head.NONE));
+                .containsExactly(new JobSurvey.Queue(
+                        QUEUE, "Account", true, Optional.of(NOW), 1, JobSurvey.Head.NONE, Optional.empty()));
         assertThat(store.jobs().survey(NOW, 0).claims())
                 .extracting(JobSurvey.Claim::holder, JobSurvey.Claim::expired)
                 .containsExactlyInAnyOrder(tuple(ANN.id(), false), tuple(ANN.id(), false), tuple(BOB.id(), true));
@@ -512,6 +513,8 @@ public abstract class EntityStoreContract {
         assertThat(store.jobs().survey(NOW, 0).queues().getFirst().availableSince())
                 .isEmpty();
         assertThat(store.jobs().survey(NOW.plus(HOUR), 0).queues().getFirst().availableSince())
+                .contains(NOW.plusSeconds(5));
+        assertThat(store.jobs().survey(NOW.minus(HOUR), 0).queues().getFirst().farthestRetry())
                 .contains(NOW.plusSeconds(5));
         assertThat(store.admin().deadLetters(0, 9))
                 .extracting(AdminStore.Dead::queue)

@@ -25,7 +25,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class JobsAtScaleIT {
 
     private static final int LIMIT = 20;
+    private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /// Counts the outcomes of its jobs.
@@ -48,6 +52,8 @@ final class JobsAtScaleIT {
         sealed interface Request {}
 
         record Pay(int port, int times) implements Request, Ask<Payer, Void> {}
+
+        record Text(int port, int times) implements Request, Ask<Payer, Void> {}
 
         record Notify() implements Request, Ask<Payer, Void> {}
 
@@ -80,6 +86,13 @@ final class JobsAtScaleIT {
             }
         }
 
+        record Sms(int port) implements Counted {
+            @Override
+            public Add run(String id) throws Exception {
+                return new Charge(port).run(id);
+            }
+        }
+
         record Mail() implements Counted {
             @Override
             public Add run(String id) {
@@ -98,6 +111,10 @@ final class JobsAtScaleIT {
                 case Pay pay -> {
                     IntStream.range(0, pay.times()).forEach(_ -> effects().start(new Charge(pay.port())));
                     yield Step.reply(pay, count);
+                }
+                case Text text -> {
+                    IntStream.range(0, text.times()).forEach(_ -> effects().start(new Sms(text.port())));
+                    yield Step.reply(text, count);
                 }
                 case Notify notify -> {
                     effects().start(new Mail());
@@ -180,6 +197,7 @@ final class JobsAtScaleIT {
         pool.setJdbcUrl(url);
         return Pando.builder(Payer.class)
                 .job(Payer.Charge.class, options -> options.concurrency(LIMIT).timeout(TIMEOUT))
+                .job(Payer.Sms.class, options -> options.rate(LIMIT, PERIOD))
                 .jobShutdownTimeout(Duration.ofMillis(1))
                 .callTimeout(TIMEOUT)
                 .start(pool);
@@ -214,19 +232,71 @@ final class JobsAtScaleIT {
         return DriverManager.getConnection(pool.getJdbcUrl());
     }
 
-    @Test
-    void theLimitHoldsOnThreeJvmsAndTheJobsOfAKilledOneResume() throws Exception {
+    /// Returns payers of all three JVMs.
+    private List<Payer> startPeers() throws Exception {
         for (String name : List.of("first", "second")) {
             peers.add(Command.smallJvm(128)
                     .mainClass(Peer.class, pool.getJdbcUrl())
                     .start(folder.resolve(name + ".log")));
         }
-        Process victim = peers.getFirst();
+
         List<Payer> payers = IntStream.range(0, 60).mapToObj(Payer::new).toList();
         Poll.until(
                 "each JVM has payers",
                 TIMEOUT,
                 () -> payers.stream().map(this::pidOf).distinct().count() == 3);
+        return payers;
+    }
+
+    @Test
+    void aProviderSeesTheRateKeptByThreeJvmsAcrossAKill() throws Exception {
+        List<Payer> payers = startPeers();
+        try (var warmUp = new Service()) {
+            // The first request of a JVM loads its HTTP client, and would arrive long after its start.
+            for (Payer payer : payers) {
+                pando.call(payer, warmUp.pay(1));
+                warmUp.answer(1);
+            }
+        }
+        Process victim = peers.getFirst();
+        List<Long> arrivals = new CopyOnWriteArrayList<>();
+        Set<String> senders = ConcurrentHashMap.newKeySet();
+        var provider =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", request -> {
+                    arrivals.add(System.nanoTime());
+                    String sender = request.getRequestURI().getPath();
+                    senders.add(sender);
+                    if (arrivals.size() > 3 * LIMIT && sender.equals("/" + victim.pid())) {
+                        victim.destroyForcibly();
+                    }
+                    try (request) {
+                        request.sendResponseHeaders(204, -1);
+                    }
+                });
+        provider.start();
+        try {
+            payers.forEach(payer ->
+                    pando.call(payer, new Payer.Text(provider.getAddress().getPort(), 5)));
+            payers.forEach(payer -> awaitCount(payer, 6));
+        } finally {
+            provider.stop(0);
+        }
+
+        Duration shortest = Duration.ofNanos(IntStream.range(LIMIT, arrivals.size())
+                .mapToLong(i -> arrivals.get(i) - arrivals.get(i - LIMIT))
+                .min()
+                .orElseThrow());
+        IO.println(arrivals.size() + " requests in " + Duration.ofNanos(arrivals.getLast() - arrivals.getFirst())
+                + "; one more than the rate took at least " + shortest);
+        assertThat(victim.isAlive()).isFalse();
+        assertThat(senders).hasSize(3);
+        assertThat(shortest).isGreaterThan(PERIOD);
+    }
+
+    @Test
+    void theLimitHoldsOnThreeJvmsAndTheJobsOfAKilledOneResume() throws Exception {
+        List<Payer> payers = startPeers();
+        Process victim = peers.getFirst();
         try (var service = new Service()) {
             payers.forEach(payer -> pando.send(payer, service.pay(2)));
             answerAll(service, 2 * payers.size());

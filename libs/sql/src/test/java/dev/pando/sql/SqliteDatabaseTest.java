@@ -8,20 +8,24 @@ import dev.pando.core.NodeName;
 import dev.pando.core.StateStore;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.Token;
+import dev.pando.sql.internal.jdbc.ImmediateTransactions;
 import dev.pando.sql.internal.jdbc.Sql;
 import dev.pando.sql.internal.jdbc.SqliteLocks;
+import dev.pando.tools.Jdbc;
 import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -273,6 +277,27 @@ final class SqliteDatabaseTest {
             assertThat(write(store, "b", 1)).isTrue();
 
             assertThat(Files.size(log)).isLessThanOrEqualTo(SqliteLocks.WAL_BYTES_KEPT);
+        }
+    }
+
+    @Test
+    void aStatementInAutoCommitModeWaitsForTheWriteLockOutsideOfNativeCode() throws Exception {
+        DataSource source = ImmediateTransactions.wrap(database());
+        Jdbc.execute(source::getConnection, "create table notes (n integer)");
+        try (Connection holder = source.getConnection();
+                Connection waiter = source.getConnection();
+                PreparedStatement insert = waiter.prepareStatement("insert into notes values (?)")) {
+            holder.setAutoCommit(false);
+            Sql.execute(holder, "insert into notes values (1)");
+            insert.setInt(1, 2);
+            var inserted = new FutureTask<Integer>(insert::executeUpdate);
+            Thread thread = Thread.ofVirtual().start(inserted);
+
+            Poll.until("it leaves its carrier", () -> thread.getState() == Thread.State.TIMED_WAITING);
+            holder.commit();
+
+            assertThat(inserted.get()).isOne();
+            assertThat(Sql.text(waiter, "select sum(n) from notes")).isEqualTo("3");
         }
     }
 }

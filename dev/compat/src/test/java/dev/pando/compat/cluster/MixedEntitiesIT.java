@@ -159,7 +159,7 @@ class MixedEntitiesIT {
     private Pando startToday() {
         Pando.Builder builder = Pando.builder(Tally.class)
                 .job(Tally.Mail.class, options -> options.concurrency(2))
-                .job(TallyJob.class, options -> options.concurrency(2))
+                .job(TallyJob.class, options -> options.concurrency(2).rate(200, Duration.ofSeconds(1)))
                 .jobShutdownTimeout(Duration.ofMillis(1));
         return Tally.start(builder, Build.TODAY, url, gate);
     }

@@ -30,12 +30,15 @@ enum SimulationSuite {
     /// Durable servers of two builds, routers, passivation, timers and names at once, with their defaults, while
     /// handlers, nodes, network and store fail: nothing is lost or applied twice, and all is answered in the end.
     CROSSING,
-    /// Singletons of all three forms, while nodes, network, clocks and the lease store fail: the strict ones never have
-    /// two holders, and each one runs again afterwards.
+    /// Singletons of all three forms, while nodes, network, clocks and the lease store fail: the strict ones never
+    /// have two holders, and each one runs again afterwards.
     SINGLETON,
     /// Entities that transfer money through the outbox and by timers, while handlers, nodes, network and database
     /// fail: the sum is constant, the history is linearizable, and all is delivered in the end.
     ENTITIES,
+    /// Jobs whose providers limit their rate, answer "later", hang and are down for hours, beside deploys and
+    /// crashes: each job has one outcome, and no period has more starts than the rate allows.
+    JOBS,
     /// A supervisor that is scoped to the region, always on nine nodes: regional requests do not depend on other
     /// regions, regional data stays in its region, and the loss of a zone loses no confirmed child.
     REGIONS,
@@ -76,6 +79,10 @@ enum SimulationSuite {
         RELAY_WITHOUT_IDS(ENTITIES),
         /// A store that also delivers the result of a job that another run has finished.
         SECOND_OUTCOME(ENTITIES),
+        /// A rate that each node keeps only for itself.
+        RATE_PER_NODE(JOBS),
+        /// A rate that counts claims, and ignores the delay until their jobs start.
+        RATE_OF_CLAIMS(JOBS),
         /// A placement that keeps children in their region, but no scope.
         NO_SCOPE(REGIONS),
         /// Nodes that all have the same zone label, so that a witness may be lost with the owner.
@@ -126,6 +133,7 @@ enum SimulationSuite {
             case CROSSING -> new SimulatedCrossing().run(trial);
             case SINGLETON -> new SimulatedSingletons(trial).run();
             case ENTITIES -> new SimulatedBank(trial).run();
+            case JOBS -> new SimulatedJobs(trial).run();
             case REGIONS -> new SimulatedRegions(trial).run();
             case FIXTURE -> new SimulatedNames().runFixture(trial);
             case RELAY -> new SimulatedSessions(FixtureRelay::start, false).run(trial);

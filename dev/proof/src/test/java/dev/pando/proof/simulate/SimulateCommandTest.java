@@ -128,6 +128,8 @@ final class SimulateCommandTest {
         "FORGET_STORED_ANSWERS, twice",
         "ROUTER_GIVES_UP, the router gave up",
         "DEAD_FOR_GOOD, dead for good",
+        "RATE_PER_NODE, exceeds Rate",
+        "RATE_OF_CLAIMS, exceeds Rate",
         "NO_SCOPE, has left its region",
         "IGNORE_ZONES, is lost",
         "EARLY_TAKEOVER, two holders",

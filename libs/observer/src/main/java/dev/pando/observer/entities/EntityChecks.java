@@ -120,8 +120,7 @@ final class EntityChecks {
                 .map(type -> "a job of the class " + type + " has waited "
                         + inspector.jobLateness(type).toMinutes() + " min to start");
         return describe(
-                Stream.concat(queues, inspector.problems(Problems.Type.POSTPONED).stream())
-                        .toList(),
+                Stream.concat(queues, inspector.postponedJobs().stream()).toList(),
                 "Check the service that it calls, and the pause, rate and concurrency of its class");
     }
 

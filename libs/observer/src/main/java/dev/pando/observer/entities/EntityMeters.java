@@ -125,6 +125,10 @@ final class EntityMeters implements MeterBinder {
                 .description("attempts that have thrown or timed out")
                 .tags(ofClass)
                 .register(registry);
+        FunctionCounter.builder("pando.jobs.postponed", counters.postponed(), LongAdder::doubleValue)
+                .description("attempts that have asked to be retried later")
+                .tags(ofClass)
+                .register(registry);
         FunctionCounter.builder("pando.jobs.exhausted", counters.exhausted(), LongAdder::doubleValue)
                 .description("jobs or actions whose attempts have all failed")
                 .tags(ofClass)

@@ -141,6 +141,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `pando.entities.dead.letters` | | dead letters of the cluster |
     /// | `pando.jobs.running`, `pando.jobs.attempts` | `class` | jobs or actions that run; their ended attempts |
     /// | `pando.jobs.failures`, `pando.jobs.exhausted` | `class` | failed attempts; jobs that have none left |
+    /// | `pando.jobs.postponed` | `class` | attempts that have asked to be retried later |
     /// | `pando.jobs.lateness` | `class` | seconds for which the cluster's next one has waited for a place |
     /// | `pando.calls` | `server`, `outcome` | calls, by the class of the entity, as in [CallMeters] |
     /// | `pando.store.*` | `store` | transactions and outages, as in `SqlMeters` |

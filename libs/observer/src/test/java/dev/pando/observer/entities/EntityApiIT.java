@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.observer.console.Console;
 import dev.pando.observer.entities.OrderCluster.Order;
+import dev.pando.observer.http.HealthProblem;
 import dev.pando.observer.internal.Schedules;
 import dev.pando.sql.SqliteDatabase;
 import dev.pando.tools.Jdbc;
@@ -127,6 +128,27 @@ final class EntityApiIT {
 
         assertThat(shop.act("end-handler", order, READER).statusCode()).isEqualTo(403);
         assertThat(shop.act("end-handler", order, OPERATOR).statusCode()).isEqualTo(409);
+    }
+
+    @Test
+    void anOperatorPausesAndResumesAClassOfJobs() throws Exception {
+        var charges = Map.of("class", "OrderCluster$Charge");
+        assertThat(shop.act("pause-jobs", charges, READER).statusCode()).isEqualTo(403);
+        assertThat(shop.act("pause-jobs", Map.of("class", "Chrage"), OPERATOR).statusCode())
+                .isEqualTo(404);
+
+        assertThat(shop.act("pause-jobs", charges, OPERATOR).statusCode()).isEqualTo(200);
+        shop.pando().call(new Order("1"), new Order.Pay());
+        assertThat(shop.json("application", READER).at("/jobs/rows/0/backlog").toString())
+                .contains("\"paused\":true", "\"waiting\":1");
+
+        Jdbc.execute(database()::getConnection, "update pando_entity_item set due_at = due_at - 600000000");
+        Poll.eventually(() -> assertThat(EntityObserver.checks(shop.pando()).problems())
+                .extracting(HealthProblem::check)
+                .contains("entities.jobs.paused", "entities.jobs.late"));
+
+        assertThat(shop.act("resume-jobs", charges, OPERATOR).statusCode()).isEqualTo(200);
+        Poll.until(() -> shop.pando().inspect(new Order("1")).items().getFirst().attempts() == 1);
     }
 
     @Test

@@ -69,7 +69,10 @@ final class StuckOrdersIT {
             assertThat(browser.all("nav a"))
                     .map(WebElement::getText)
                     .containsExactly("Application", "Entities", "Cluster", "Shards", "Processes", "Timeline");
+            act("Pause", "no node starts a job");
+            browser.find("[aria-label=Jobs] tr", "paused");
             checkLayout("application");
+            act("Resume", "start again");
 
             search("1005", "It waits for the timer Ship, which is due in 3 days");
             search("1003", "The job Charge has failed 1 time and is tried again at");

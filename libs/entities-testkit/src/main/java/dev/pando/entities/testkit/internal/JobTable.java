@@ -237,6 +237,10 @@ final class JobTable {
                 first.columns().isJob(),
                 since,
                 Math.min(rows.size(), sizeMax),
-                JobSurvey.Head.NONE);
+                JobSurvey.Head.NONE,
+                rows.stream()
+                        .map(row -> row.entry().notBefore())
+                        .filter(now.plus(JobSurvey.LONG_DELAY)::isBefore)
+                        .max(Comparator.naturalOrder()));
     }
 }

@@ -12,6 +12,7 @@ import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.testkit.runtime.Journal.Charge;
 import dev.pando.sql.internal.entities.Operation;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -254,5 +255,44 @@ final class JobProvidersTest extends RuntimeFixture {
         append(BOB, "b", Collections.nCopies(20, new Charge("healthy")).toArray(Charge[]::new));
 
         assertThat(timeOf(() -> await(() -> world.runs("healthy") == 20))).isLessThan(SECOND.multipliedBy(2));
+    }
+
+    @Test
+    void fastRetriesLeaveHalfOfTheRateToSlowNewJobs() {
+        startWith(options -> options.rate(20, SECOND));
+        attempt = () -> {
+            throw new RetryLaterException(Duration.ofMillis(1));
+        };
+        world.slow.put("slow", MINUTE);
+        charge(ADA, 5);
+        append(BOB, "b", Collections.nCopies(20, new Charge("slow")).toArray(Charge[]::new));
+
+        assertThat(timeOf(() -> await(() -> world.runs("slow") == 20))).isLessThan(SECOND.multipliedBy(4));
+    }
+
+    @Test
+    void suspectsThatWaitForEachOtherRespectAPauseAndARate() {
+        startWith(options -> options.attempts(3).rate(1000, SECOND));
+        attempt = () -> Self.sleep(HOUR);
+        charge(ADA, 5);
+        for (int runs : List.of(5, 10)) {
+            await(() -> runners.size() == runs);
+            crashAndRestartAll();
+        }
+        await(() -> runners.size() > 10);
+        cluster.runOn("n1", pando -> pando.pauseJobs(Charge.class));
+        cluster.runFor(SECOND.multipliedBy(3));
+        assertThat(cluster.tables().survey(Instant.EPOCH, 0).claims())
+                .hasSize(runners.size() - 10)
+                .hasSizeLessThan(5);
+
+        operations.clear();
+        int waiting = 15 - runners.size();
+        cluster.runOn("n1", pando -> pando.resumeJobs(Charge.class));
+        await(() -> runners.size() == 15);
+        assertThat(operations)
+                .filteredOn(one -> one instanceof Operation.Fail fail && fail.keepsClaim())
+                .as("attempts that are counted in advance")
+                .hasSize(waiting);
     }
 }

@@ -245,9 +245,18 @@ public final class Inspector {
     }
 
     public List<String> pausedJobClasses() {
-        return jobClasses().stream()
+        return Stream.concat(jobClasses().stream(), waitingJobClasses().stream())
+                .distinct()
                 .filter(name -> router.groups().all().stream()
                         .anyMatch(group -> group.jobs().isPaused(name)))
+                .toList();
+    }
+
+    /// Only the node of the last attempt knows the entity, and only the database outlasts a restart.
+    public List<String> postponedJobs() {
+        return Stream.concat(
+                        router.groups().all().stream().flatMap(group -> group.jobs().longPostponements().stream()),
+                        problems(Problems.Type.POSTPONED).stream())
                 .toList();
     }
 

@@ -26,9 +26,15 @@ public final class Counters {
     /// The attempts of one class of jobs or actions.
     ///
     /// @param exhausted those that have used up their attempts
+    /// @param postponed those among `succeeded` that have asked for a later one
     /// @param nanos of all attempts that have ended
     public record Jobs(
-            LongAdder running, LongAdder succeeded, LongAdder failed, LongAdder exhausted, LongAdder nanos) {}
+            LongAdder running,
+            LongAdder succeeded,
+            LongAdder failed,
+            LongAdder exhausted,
+            LongAdder postponed,
+            LongAdder nanos) {}
 
     private final Node node;
     private final LongAdder transactions = new LongAdder();
@@ -78,7 +84,13 @@ public final class Counters {
     public Jobs jobs(String queue) {
         return jobs.computeIfAbsent(
                 queue,
-                _ -> new Jobs(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder()));
+                _ -> new Jobs(
+                        new LongAdder(),
+                        new LongAdder(),
+                        new LongAdder(),
+                        new LongAdder(),
+                        new LongAdder(),
+                        new LongAdder()));
     }
 
     public RecentRequests recent() {

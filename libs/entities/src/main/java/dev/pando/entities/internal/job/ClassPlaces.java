@@ -65,16 +65,22 @@ final class ClassPlaces {
             return Optional.empty();
         }
         mayHaveJobs = false;
-        int retryLead = runningRetries - (running - runningRetries) - (isTurnOfRetries ? 1 : 0);
         return Optional.of(new Demand(
                 queue,
                 classes.gateOf(queue),
                 free,
-                retryLead,
+                retryLead(options, running + free),
                 options.concurrency(),
                 options.rate().map(tolerance::forNextClaim),
                 latestEnd(options, now),
                 head));
+    }
+
+    /// Under a rate, starts are scarcer than places. So both sides take turns until one has half of the places.
+    private int retryLead(JobOptions options, int places) {
+        int runningNew = running - runningRetries;
+        boolean onlyTakesTurns = options.rate().isPresent() && Math.max(runningRetries, runningNew) < places / 2;
+        return (onlyTakesTurns ? 0 : runningRetries - runningNew) - (isTurnOfRetries ? 1 : 0);
     }
 
     /// @param slot the next one of the rate, if the claim has used all earlier ones

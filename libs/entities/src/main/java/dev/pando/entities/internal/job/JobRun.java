@@ -28,6 +28,7 @@ import dev.pando.entities.internal.turn.UserProcess.Threw;
 import dev.pando.entities.internal.upgrade.Handover;
 import dev.pando.entities.internal.upgrade.UnreadableException;
 import dev.pando.sql.internal.entities.ClaimedJob;
+import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
@@ -47,9 +48,6 @@ final class JobRun implements ProcessBody {
 
     /// An action has at least two attempts in company, and one alone.
     private static final int SUSPECT_ACTION_ATTEMPTS_MIN = 3;
-
-    /// Health names a job whose next attempt it has postponed to this long after its creation.
-    private static final Duration POSTPONEMENT_MAX = Duration.ofHours(1);
 
     /// How long health names a job that has given up, or outlasts a postponement.
     private static final Duration REPORT_LIFETIME = Duration.ofMinutes(15);
@@ -143,7 +141,12 @@ final class JobRun implements ProcessBody {
             becomeDeadLetter(Fault.of(job.error()));
             return;
         }
-        try (var _ = awaitPermit(company(max))) {
+        Optional<Quarantine.Permit> permit = awaitPermit(company(max));
+        if (permit.isEmpty()) {
+            postpone(Duration.ZERO, job.error());
+            return;
+        }
+        try (var _ = permit.get()) {
             Instant until = ClassPlaces.latestEnd(options, environment.now());
             var inAdvance =
                     new Settlement.Failed(job.item().number(), attempts + 1, Optional.of(until), Orphans.UNFINISHED);
@@ -162,15 +165,24 @@ final class JobRun implements ProcessBody {
                 : Quarantine.Company.LAST_ATTEMPTS;
     }
 
-    private Quarantine.Permit awaitPermit(Quarantine.Company company) throws Interrupted {
-        while (true) {
-            Optional<Quarantine.Permit> permit = context.attempts().quarantine().tryEnter(company);
-            if (permit.isPresent()) {
-                return permit.get();
-            }
+    /// Empty if the job may no longer start under its claim.
+    private Optional<Quarantine.Permit> awaitPermit(Quarantine.Company company) throws Interrupted {
+        Quarantine quarantine = context.attempts().quarantine();
+        Optional<Quarantine.Permit> permit = quarantine.tryEnter(company);
+        while (permit.isEmpty()) {
             Self.sleep(Supervision.CHECK_INTERVAL);
             supervision().checkBeforeStart();
+            if (jobs.isDrained() || jobs.isPaused(code.queue())) {
+                return Optional.empty();
+            }
+            permit = quarantine.tryEnter(company);
+            if (permit.isPresent() && options.rate().isPresent()) {
+                // Its slot has passed.
+                permit.get().close();
+                return Optional.empty();
+            }
         }
+        return permit;
     }
 
     private void attemptUpTo(int max) throws Interrupted {
@@ -190,6 +202,7 @@ final class JobRun implements ProcessBody {
             }
             case Returned<Verdict>(JobCode.Postponed(RetryLaterException request)) -> {
                 count(start, false);
+                counters.postponed().increment();
                 retryLater(request);
             }
             case Returned<Verdict>(JobCode.Unstorable(Fault fault)) -> {
@@ -224,7 +237,7 @@ final class JobRun implements ProcessBody {
                 ? Settings.positive("delay", request.delay())
                 : options.backOff().min();
         Duration age = Duration.between(job.item().due(), environment.now()).plus(delay);
-        if (age.compareTo(POSTPONEMENT_MAX) > 0) {
+        if (age.compareTo(JobSurvey.LONG_DELAY) > 0) {
             // Another node may make the next attempt, and cannot end this report.
             var _ = environment
                     .problems()

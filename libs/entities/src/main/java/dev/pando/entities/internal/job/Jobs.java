@@ -8,6 +8,7 @@ import dev.pando.entities.internal.turn.TurnContext;
 import dev.pando.sql.internal.entities.JobSurvey;
 import dev.pando.sql.internal.entities.Operation;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,10 @@ public final class Jobs implements Committer.Claimant {
         drained = isDrained;
     }
 
+    boolean isDrained() {
+        return drained;
+    }
+
     /// Pauses or resumes a class on all nodes of the group.
     ///
     /// @throws dev.pando.core.StateStoreException if the database is unavailable
@@ -109,20 +114,25 @@ public final class Jobs implements Committer.Claimant {
         runner.ifPresent(current -> current.places().close(environment.nanos()));
     }
 
+    /// Whether this node has the class of a queue, or a migration from it.
+    public boolean canRun(String queue) {
+        return classes.current(queue).isPresent() || classes.isMigrated(queue);
+    }
+
     /// Whether this node should claim from a queue. An action whose class no node knows may have a migration, and
     /// otherwise becomes a dead letter.
     boolean runs(JobSurvey.Queue queue) {
-        return classes.current(queue.name()).isPresent()
-                || classes.isMigrated(queue.name())
+        return canRun(queue.name())
                 || (!queue.isJob()
                         && !knownToPeer.test(queue.name())
                         && environment.kinds().named(queue.kind()) != null);
     }
 
     void surveyed(JobSurvey survey) {
-        // An incomplete survey misses the queues from which no node has claimed.
+        // An incomplete survey misses the queues without due jobs, and those from which no node has claimed.
         Stream<JobSurvey.Queue> unseen = queues.stream()
-                .filter(former -> !survey.complete() && (!runs(former) || isPaused(former.name())))
+                .filter(former -> !survey.complete()
+                        && (!runs(former) || former.availableSince().isEmpty() || isPaused(former.name())))
                 .filter(former ->
                         survey.queues().stream().noneMatch(queue -> queue.name().equals(former.name())));
         queues = Stream.concat(survey.queues().stream(), unseen).toList();
@@ -138,6 +148,24 @@ public final class Jobs implements Committer.Claimant {
                 .filter(Duration::isPositive)
                 .findFirst()
                 .orElse(Duration.ZERO);
+    }
+
+    /// A sentence for each class with a retry that is further away than its back-off explains.
+    public List<String> longPostponements() {
+        return queues.stream()
+                .filter(queue -> !classes.isRetired(queue.name()))
+                .flatMap(queue -> queue
+                        .farthestRetry()
+                        .filter(environment
+                                .now()
+                                .plus(classes.optionsOf(queue.name())
+                                        .backOff()
+                                        .max()
+                                        .multipliedBy(2))::isBefore)
+                        .map(time -> "a job of the class " + queue.name() + " is postponed until "
+                                + time.truncatedTo(ChronoUnit.SECONDS))
+                        .stream())
+                .toList();
     }
 
     /// The classes that have waiting jobs, unless they are retired.

@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.entities;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import java.util.Set;
 /// @param paused the names of the [Gate]s that an operator has closed
 /// @param complete see [JobStore#poll]
 public record JobSurvey(List<Queue> queues, List<Claim> claims, Set<String> paused, boolean complete) {
+
+    /// Health names a job that is postponed for longer.
+    public static final Duration LONG_DELAY = Duration.ofHours(1);
 
     /// Where the available jobs of a queue begin.
     ///
@@ -29,8 +33,15 @@ public record JobSurvey(List<Queue> queues, List<Claim> claims, Set<String> paus
     /// @param isJob whether that one is a job, and not an action
     /// @param availableSince for how long one has been waiting for a place; empty if all wait for their retries
     /// @param size counted up to the limit of the survey
+    /// @param farthestRetry empty unless one is more than [#LONG_DELAY] away
     public record Queue(
-            String name, String kind, boolean isJob, Optional<Instant> availableSince, int size, Head head) {}
+            String name,
+            String kind,
+            boolean isJob,
+            Optional<Instant> availableSince,
+            int size,
+            Head head,
+            Optional<Instant> farthestRetry) {}
 
     /// The claim of one job.
     ///

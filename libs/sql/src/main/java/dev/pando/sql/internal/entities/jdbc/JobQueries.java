@@ -44,7 +44,10 @@ record JobQueries(Statements sql, int cluster, long now) {
             Optional<First> retry = interrupted.isPresent()
                     ? interrupted
                     : retry(cursor.queue(), cursor.from().retryMicros(), now);
-            fresh.or(() -> retry).ifPresent(any -> queues.add(queue(any, fresh, retry, 0)));
+            Optional<First> any = fresh.or(() -> retry);
+            if (any.isPresent()) {
+                queues.add(queue(any.get(), fresh, retry, 0));
+            }
         }
         List<JobSurvey.Claim> claims = claims(
                 "from pando_entity_item i where i.nr = any(?) and i.holder is not null and i.dead_since is null",
@@ -62,14 +65,25 @@ record JobQueries(Statements sql, int cluster, long now) {
                 2 * grace);
     }
 
-    private static JobSurvey.Queue queue(First any, Optional<First> fresh, Optional<First> retry, int size) {
+    private JobSurvey.Queue queue(First any, Optional<First> fresh, Optional<First> retry, int size)
+            throws SQLException {
         Optional<Instant> since = Stream.concat(fresh.stream(), retry.stream())
                 .map(job -> Columns.instant(Math.max(job.due(), job.wake())))
                 .min(Comparator.naturalOrder());
         var head = new JobSurvey.Head(
                 fresh.map(First::number).orElse(Long.MAX_VALUE),
                 retry.map(First::wake).orElse(Long.MAX_VALUE));
-        return new JobSurvey.Queue(any.queue(), any.kind(), any.isJob(), since, size, head);
+        return new JobSurvey.Queue(any.queue(), any.kind(), any.isJob(), since, size, head, farthestRetry(any.queue()));
+    }
+
+    private Optional<Instant> farthestRetry(String queue) throws SQLException {
+        String last = "and i.queue = ? and i.wake_at > ? order by i.cluster desc, i.queue desc, i.wake_at desc limit 1";
+        return sql.first(
+                "select i.wake_at" + JobTable.UNCLAIMED + last,
+                row -> Columns.instant(row.getLong(1)),
+                cluster,
+                queue,
+                now + Columns.micros(JobSurvey.LONG_DELAY));
     }
 
     private Optional<First> fresh(String queue, long from) throws SQLException {

@@ -1,0 +1,96 @@
+package dev.pando.proof.simulate;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.JobOptions;
+import dev.pando.RetryLaterException;
+import dev.pando.core.Node;
+import dev.pando.core.Self;
+import dev.pando.proof.simulate.ProviderCustomer.Charge;
+import dev.pando.proof.simulate.ProviderCustomer.Mail;
+import dev.pando.proof.simulate.ProviderCustomer.Webhook;
+import dev.pando.proof.simulate.ProviderCustomer.Work;
+import dev.pando.testkit.Simulation;
+import dev.pando.testkit.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/// The services of [SimulatedJobs]. Each has a rate limit over a sliding window, and notes a request that exceeds it.
+final class Providers {
+
+    static final List<Class<?>> CLASSES = List.of(Mail.class, Webhook.class, Charge.class);
+    static final Duration PERIOD_MAX = Duration.ofSeconds(2);
+
+    private record Limit(JobOptions.Rate rate, List<Long> requestNanos) {}
+
+    private final Simulation simulation;
+    private final RandomGenerator random;
+    private final Map<Class<?>, Limit> limits = new HashMap<>();
+    private final Set<Work> served = new HashSet<>();
+    private final List<String> violations = new ArrayList<>();
+
+    private boolean down;
+    private boolean paused;
+
+    Providers(Simulation simulation) {
+        this.simulation = simulation;
+        this.random = simulation.random("providers");
+        for (Class<?> type : CLASSES) {
+            var rate = new JobOptions.Rate(2 << random.nextInt(4), PERIOD_MAX.dividedBy(random.nextInt(1, 4)));
+            limits.put(type, new Limit(rate, new ArrayList<>()));
+        }
+    }
+
+    JobOptions.Rate rateOf(Class<?> type) {
+        return requireNonNull(limits.get(type)).rate();
+    }
+
+    void setDown(boolean isDown) {
+        down = isDown;
+    }
+
+    /// While this is set, each request is a violation.
+    void expectPause(boolean isPaused) {
+        paused = isPaused;
+    }
+
+    void serve(Work job) {
+        count(job);
+        Self.sleep(Duration.ofMillis(random.nextInt(1 << random.nextInt(9))));
+        switch (job) {
+            case Mail _
+            when random.nextBoolean() -> throw new RetryLaterException(Duration.ofMillis(random.nextInt(1000)));
+            case Webhook webhook when webhook.hangs() -> Self.sleep(Node.FOREVER);
+            case Charge _ when down -> throw new IllegalStateException("503");
+            default -> served.add(job);
+        }
+    }
+
+    private void count(Work job) {
+        Limit limit = requireNonNull(limits.get(job.getClass()));
+        long now = simulation.nanos();
+        limit.requestNanos()
+                .removeIf(earlier -> now - earlier >= limit.rate().period().toNanos());
+        limit.requestNanos().add(now);
+        if (limit.requestNanos().size() > limit.rate().starts()) {
+            violations.add(job + " exceeds " + limit.rate() + " at " + Duration.ofNanos(now));
+        }
+        if (paused) {
+            violations.add(job + " starts during a pause");
+        }
+    }
+
+    boolean hasServed(Work job) {
+        return served.contains(job);
+    }
+
+    Verdict verdict() {
+        return new Verdict(violations);
+    }
+}
