@@ -53,7 +53,7 @@ final class ChangedTypesTest {
         """;
 
     private static final String NULLABLE =
-            "@java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME) @interface Nullable {}";
+            "@java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)" + " @interface Nullable {}";
 
     private static final String MIGRATED = edit("int cents", "BigDecimal cents", "enum Tier", MIGRATION);
 

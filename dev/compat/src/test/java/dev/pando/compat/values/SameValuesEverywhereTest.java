@@ -109,6 +109,7 @@ final class SameValuesEverywhereTest {
         });
     }
 
+    @SuppressWarnings("NullAway") // a null in a required field must be refused
     private static Arbitrary<Content> contents(Arbitrary<Object> any) {
         Arbitrary<SortedSet<String>> tags = Column.texts()
                 .set()

@@ -32,9 +32,10 @@ record SortedShape(Class<?> type, Class<?> key, Shape plain) implements Shape {
 
     /// Whether the reader can sort the keys.
     boolean hasNaturalOrder() {
-        return type == EnumSet.class || type == EnumMap.class
-                ? key.isEnum()
-                : Comparable.class.isAssignableFrom(key) || key == Generics.Erased.class;
+        if (type == EnumSet.class || type == EnumMap.class) {
+            return key.isEnum();
+        }
+        return Comparable.class.isAssignableFrom(key) || key == Generics.Erased.class;
     }
 
     @Override

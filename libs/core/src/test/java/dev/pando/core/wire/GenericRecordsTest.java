@@ -32,6 +32,7 @@ final class GenericRecordsTest {
     @SuppressWarnings("rawtypes") // the mistake under test
     record Raw(Page<Item> fixed, Page raw) {}
 
+    @SuppressWarnings("UnusedTypeParameter") // the case under test
     record Handle<T>(long id) {}
 
     @Test

@@ -56,6 +56,7 @@ final class NullableFieldsTest {
     }
 
     @Test
+    @SuppressWarnings("NullAway") // it does not read the annotation of the other library
     void aMissingFieldIsNullUnlessItHasADefault() {
         assertThat(extended.read(lenient.encode(new Lenient(null)))).isEqualTo(new Extended(null, null, 7L));
     }
