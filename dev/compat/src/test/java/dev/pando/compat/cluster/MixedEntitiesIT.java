@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.EntityException;
 import dev.pando.Pando;
+import dev.pando.RefusedException;
 import dev.pando.compat.Waits;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;

@@ -4,6 +4,7 @@ import dev.pando.Action;
 import dev.pando.Ask;
 import dev.pando.Entity;
 import dev.pando.Pando;
+import dev.pando.RefusedException;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.tools.Jdbc;
