@@ -188,8 +188,8 @@ final class JobsOnSqliteTest {
         }
 
         @Override
-        public Step<Boolean> handle(Send send, Boolean state) {
-            effects().perform(new Mail());
+        public Step<Boolean> handle(Shop.Send send, Boolean state) {
+            effects().perform(new Shop.Mail());
             effects().perform(new Fax());
             return Step.reply(send, state);
         }
@@ -210,7 +210,7 @@ final class JobsOnSqliteTest {
 
         @Override
         public List<StateMigration<?>> messageMigrations() {
-            return List.of(StateMigration.from(FormerFax.class, _ -> new Mail()));
+            return List.of(StateMigration.from(FormerFax.class, _ -> new Store.Mail()));
         }
 
         @Override
@@ -219,7 +219,7 @@ final class JobsOnSqliteTest {
         }
 
         @Override
-        public Step<Boolean> handle(Send send, Boolean state) {
+        public Step<Boolean> handle(Store.Send send, Boolean state) {
             return Step.reply(send, state);
         }
     }
