@@ -45,6 +45,7 @@ final class SimulatedJobs implements Interceptor {
     private static final int JOBS_PER_START_MAX = 6;
     private static final int FAULT_MAX_MILLIS = 12_000;
     private static final int LATENCY_MAX_MILLIS = 800;
+    private static final int CLAIM_DELAY_MAX_MILLIS = 150;
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(10);
 
@@ -203,15 +204,19 @@ final class SimulatedJobs implements Interceptor {
         };
     }
 
-    /// Injects the trial's bug.
+    /// Injects the trial's bug, and delays some answers to claims, so that their jobs start late.
     @Override
     public List<Result> execute(List<Operation> operations, Function<List<Operation>, List<Result>> transaction) {
-        return transaction.apply(operations.stream()
+        List<Result> results = transaction.apply(operations.stream()
                 .map(operation -> operation instanceof Operation.Claim(long token, List<Demand> demands)
                         ? new Operation.Claim(
                                 token, demands.stream().map(this::withBug).toList())
                         : operation)
                 .toList());
+        if (results.getLast() instanceof Result.Claimed && random.nextInt(4) == 0) {
+            Self.sleep(Duration.ofMillis(random.nextInt(CLAIM_DELAY_MAX_MILLIS)));
+        }
+        return results;
     }
 
     private Demand withBug(Demand demand) {
