@@ -244,7 +244,7 @@ public final class Rules {
             return true;
         }
         // Jobs need spare carriers.
-        if (internal.getName().equals("dev.pando.core.internal.CarrierDemand")
+        if (internal.getName().equals("dev.pando.core.internal.carriers.CarrierDemand")
                 && user.startsWith("dev.pando.entities")) {
             return true;
         }

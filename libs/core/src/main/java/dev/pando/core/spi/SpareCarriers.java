@@ -1,6 +1,6 @@
 package dev.pando.core.spi;
 
-import dev.pando.core.internal.CarrierDemand;
+import dev.pando.core.internal.carriers.CarrierDemand;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.pando.core.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.core.internal.CarrierDemand;
+import dev.pando.core.internal.carriers.CarrierDemand;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

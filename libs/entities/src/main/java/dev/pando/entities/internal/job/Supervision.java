@@ -3,7 +3,7 @@ package dev.pando.entities.internal.job;
 import dev.pando.JobOptions;
 import dev.pando.core.BackOff;
 import dev.pando.core.Self;
-import dev.pando.core.internal.CarrierDemand;
+import dev.pando.core.internal.carriers.CarrierDemand;
 import dev.pando.entities.internal.base.SendTracker;
 import dev.pando.entities.internal.turn.Fault;
 import dev.pando.entities.internal.turn.TurnContext;

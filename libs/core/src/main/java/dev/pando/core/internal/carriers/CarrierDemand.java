@@ -1,4 +1,4 @@
-package dev.pando.core.internal;
+package dev.pando.core.internal.carriers;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
