@@ -35,7 +35,7 @@ public final class RefusedException extends RuntimeException {
 
     /// A refusal with a value that the caller's code can act on.
     ///
-    /// @param value serializable, such as an enum constant or a record. You need not list its type anywhere
+    /// @param value serializable and not generic, such as an enum constant or a record. You need not list its type
     public RefusedException(String message, Object value) {
         super(requireNonNull(message, "message"));
         this.value = requireNonNull(value, "value");

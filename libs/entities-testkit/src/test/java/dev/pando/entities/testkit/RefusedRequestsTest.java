@@ -14,9 +14,12 @@ import dev.pando.core.Step;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A refusal changes nothing, and is the same in a unit test and on any node.
 final class RefusedRequestsTest {
@@ -44,7 +47,7 @@ final class RefusedRequestsTest {
 
         record PayFee() implements Request {}
 
-        record RefuseWithThread() implements Request {}
+        record RefuseBadly(boolean generic) implements Request {}
 
         @Override
         public Long init() {
@@ -68,7 +71,8 @@ final class RefusedRequestsTest {
                 case RefuseInFuture _ ->
                     CompletableFuture.failedFuture(new RefusedException("too little", new Shortfall(1)))
                             .join();
-                case RefuseWithThread _ -> throw new RefusedException("no", Thread.currentThread());
+                case RefuseBadly(boolean generic) ->
+                    throw new RefusedException("no", generic ? Optional.of(1) : Thread.currentThread());
             }
             return Step.reply(request, balance);
         }
@@ -126,6 +130,7 @@ final class RefusedRequestsTest {
 
         assertThat(cluster.state(ADA)).isEqualTo(20);
         List<DeadLetter> letters = cluster.callOn("n1", pando -> pando.deadLetters(0, 9));
+        assertThat(letters).extracting(DeadLetter::name).containsOnly("Wallet/bob", "add");
         assertThat(letters)
                 .hasSize(3)
                 .allMatch(dead -> dead.attempts() == 1 && dead.error().contains("too little"));
@@ -158,11 +163,12 @@ final class RefusedRequestsTest {
         assertThat(wallet.messages()).isEmpty();
     }
 
-    @Test
-    void aValueThatIsNotSerializableFailsInAUnitTestToo() {
-        assertThatThrownBy(() -> EntityTester.of(ADA).call(new Wallet.RefuseWithThread()))
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValueThatIsGenericOrNotSerializableFailsInAUnitTestToo(boolean generic) {
+        assertThatThrownBy(() -> EntityTester.of(ADA).call(new Wallet.RefuseBadly(generic)))
                 .isInstanceOf(WireException.class);
-        assertThatThrownBy(() -> cluster.call(ADA, new Wallet.RefuseWithThread()))
+        assertThatThrownBy(() -> cluster.call(ADA, new Wallet.RefuseBadly(generic)))
                 .isInstanceOf(EntityException.class)
                 .hasMessageContaining("cannot send its refusal");
     }

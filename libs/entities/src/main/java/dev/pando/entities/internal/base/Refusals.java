@@ -69,6 +69,11 @@ public final class Refusals {
     }
 
     private static byte[] serialize(Node node, Object value) {
+        // Its content would be serializable only on the nodes that happen to know those types.
+        if (value.getClass().getTypeParameters().length > 0) {
+            throw new WireException("the value of a refusal is a "
+                    + value.getClass().getName() + ", which is generic; wrap it in a record without type parameters");
+        }
         declare(node, value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass());
         return Payloads.write(node, value);
     }

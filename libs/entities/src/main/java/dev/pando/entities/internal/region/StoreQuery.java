@@ -15,6 +15,7 @@ import dev.pando.entities.internal.inspect.DeadLetterCauses;
 import dev.pando.entities.internal.inspect.EntityInspector;
 import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.entities.internal.transition.Changeset;
+import dev.pando.entities.internal.turn.Attempts;
 import dev.pando.sql.internal.entities.AdminStore;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Item;
@@ -241,7 +242,7 @@ public sealed interface StoreQuery {
                 DeadLetterNumbers.base(group.region()) + item.number(),
                 DeadLetter.Type.valueOf(item.type().name()),
                 dead.entity().toString(),
-                item.type() == Item.Type.TIMER ? Changeset.timerName(item.name()) : item.name(),
+                item.type() == Item.Type.TIMER ? Changeset.timerName(item.name()) : Attempts.originalName(item),
                 content,
                 item.attempts(),
                 dead.time(),

@@ -118,6 +118,12 @@ public record Attempts(Environment environment, String region, Quarantine quaran
                 message.number(), message.name() + SET_ASIDE + message.number(), message.attempts() + 1, fault.text());
     }
 
+    /// The name that an item had before it was set aside.
+    public static String originalName(Item item) {
+        int end = item.name().indexOf(SET_ASIDE);
+        return end < 0 ? item.name() : item.name().substring(0, end);
+    }
+
     Settlement succeeded(Key entity, Item item) {
         ended(entity, item);
         return new Settlement.Done(item.number());
@@ -165,6 +171,6 @@ public record Attempts(Environment environment, String region, Quarantine quaran
     private static String describe(Item item) {
         return item.type() == Item.Type.TIMER
                 ? "the timer " + Changeset.timerName(item.name())
-                : "the message from " + item.name();
+                : "the message from " + originalName(item);
     }
 }
