@@ -73,6 +73,8 @@ final class SimulatedJobs implements Interceptor {
             Trial.maybeRestartOne(nodes, random);
             sometime(() -> providers.setDown(false));
             workUnderFaults(nodes);
+            // A skewed clock has lost the skipped hours, and retries wait by the clocks of the nodes.
+            cluster.skip(Duration.ZERO);
 
             trial.converge(
                     nodes,
