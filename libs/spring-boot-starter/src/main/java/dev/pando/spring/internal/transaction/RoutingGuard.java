@@ -9,6 +9,7 @@ import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.IllegalTransactionStateException;
@@ -32,10 +33,11 @@ record RoutingGuard(Map<AbstractRoutingDataSource, DataSource> defaults) {
     static RoutingGuard of(List<DataSource> sources) {
         Map<AbstractRoutingDataSource, DataSource> defaults = new LinkedHashMap<>();
         for (DataSource source : sources) {
-            DataSource next = source;
-            while (DataSources.routerOf(next).orElse(null) instanceof AbstractRoutingDataSource router) {
-                next = targetOf(router);
-                defaults.put(router, next);
+            Optional<AbstractRoutingDataSource> router = DataSources.routerOf(source);
+            while (router.isPresent()) {
+                DataSource target = targetOf(router.get());
+                defaults.put(router.get(), target);
+                router = DataSources.routerOf(target);
             }
         }
         return new RoutingGuard(defaults);

@@ -24,6 +24,8 @@ public final class Lazy<T> {
         return lazy;
     }
 
+    /// Opens it if necessary.
+    ///
     /// @throws StateStoreException if it cannot be opened now, or another thread is trying that
     public T get() {
         if (opened.isEmpty() && opening.compareAndSet(false, true)) {
