@@ -34,7 +34,7 @@ final class RefactoringsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("thorough")
     void theGeneratorFindsTheResetOfAStateWithoutTheCheck() {
         System.setProperty(SKIP_CHECK, "true");
         try {
