@@ -21,11 +21,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,10 +70,14 @@ class MixedReleasesIT {
         }
     }
 
+    private static String firstLine(String complaint) {
+        return complaint.lines().findFirst().orElseThrow();
+    }
+
     /// Releases 0.1 and 0.2 neither confirm a graceful shutdown nor wait for that, so a busy peer may log a crash.
     private record Departure(String node, LoggedProgram peer) {
         boolean explains(String complaint) {
-            return complaint.lines().findFirst().orElseThrow().contains(" has lost " + node + ":");
+            return firstLine(complaint).contains(" has lost " + node + ":");
         }
     }
 
@@ -91,6 +97,8 @@ class MixedReleasesIT {
         private final Pid book;
         private final List<Token> tokens = new ArrayList<>();
         private final List<Departure> unconfirmed = new ArrayList<>();
+        /// Releases 0.1 and 0.2 may warn about each other while their first views merge.
+        private final Set<String> startWarnings = new HashSet<>();
 
         Cluster(Path folder) throws IOException {
             this.folder = folder;
@@ -112,6 +120,12 @@ class MixedReleasesIT {
             assertThat(shop.grants().register(Desk.HELD, book, "book", Waits.LIMIT))
                     .isInstanceOf(Registration.Registered.class);
             awaitAll();
+            for (LoggedProgram member : members.values()) {
+                member.complaints().stream()
+                        .map(MixedReleasesIT::firstLine)
+                        .filter(line -> line.contains(" WARN ") && !line.contains(Shop.BOOKS + "@"))
+                        .forEach(startWarnings::add);
+            }
             load.begin();
             check();
         }
@@ -205,6 +219,7 @@ class MixedReleasesIT {
 
         private void requireNoComplaints(LoggedProgram member) throws IOException {
             List<String> complaints = new ArrayList<>(member.complaints());
+            complaints.removeIf(complaint -> startWarnings.contains(firstLine(complaint)));
             for (Departure departure : unconfirmed) {
                 if (departure.peer().equals(member)) {
                     complaints.stream().filter(departure::explains).findFirst().ifPresent(complaints::remove);
