@@ -88,6 +88,7 @@ final class History {
 
     private void deploy(Change change) {
         Build former = fleet.running().getFirst().build();
+        Schema released = fleet.newest().schema();
         rolledOut = former.schema();
         Strategy strategy = dice.pick(List.of(Strategy.values()));
         log.add(strategy + " from " + former);
@@ -99,6 +100,12 @@ final class History {
             return;
         }
         clients.burst();
+        MemberRefactorings.restoreForMigration(released, fleet.newest().schema())
+                .ifPresent(fix -> {
+                    clients.changeAll();
+                    platform.idle();
+                    release(fix);
+                });
         // After a breaking change, the former build would write what no later one can read.
         boolean rollsBack = dice.oneIn(3) && fleet.safetySince(former) != Safety.BREAKING;
         if (strategy == Strategy.CANARY) {

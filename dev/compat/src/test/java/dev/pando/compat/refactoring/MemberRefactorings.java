@@ -295,6 +295,26 @@ final class MemberRefactorings {
                 Safety.BREAKING);
     }
 
+    /// A new migration throws on a case or constant that the same build has removed. The start cannot foresee
+    /// that for a value that a former node stores later, so the value must wait for this fix.
+    static Optional<Change> restoreForMigration(Schema released, Schema next) {
+        return next.migrations().stream()
+                .filter(migration -> !released.migrations().contains(migration))
+                .flatMap(migration -> released.closure(migration.root()))
+                .filter(type -> (type.role() == Role.SEALED || type.role() == Role.ENUM) && next.has(type.id()))
+                .filter(type ->
+                        next.get(type.id()).members().size() < type.members().size())
+                .findFirst()
+                .map(type -> {
+                    Schema restored = next.with(type);
+                    for (Declaration part : released.closure(type.id()).toList()) {
+                        restored = restored.has(part.id()) ? restored : restored.with(part);
+                    }
+                    return new Change(
+                            "restore " + released.sourceName(type) + " for its migration", restored, Safety.ONE_WAY);
+                });
+    }
+
     static Change renameIdComponent(Draft draft) {
         var site = draft.member(Role.ENTITY::equals, _ -> true);
         String name = draft.generator().memberName(Role.ENTITY);
