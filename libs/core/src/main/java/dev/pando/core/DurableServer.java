@@ -76,7 +76,8 @@ public interface DurableServer<M, S> extends GenServer<M, S> {
     /// that fits better than `S`. The result is stored with the next change. If the migration throws, the server
     /// does not start, and the stored state stays as it is.
     ///
-    /// You need no migration to add or remove a field, to widen a number, or to make a field `Optional`.
+    /// You need no migration to remove a field, to widen a number, or to make a field `Optional`. A new `Optional`,
+    /// collection or primitive field starts empty, zero or false. Any other needs `@WireDefault` or a migration.
     default List<StateMigration<S>> migrations() {
         return List.of();
     }
