@@ -9,13 +9,13 @@ const root = resolve(import.meta.dirname, "../../..");
 /** Languages of fenced blocks that the highlighter does not know. */
 const PLAIN_TEXT = ["output", "hocon"];
 
-/** The navigation is the table in docs/index.md: one section for each row. */
+/** The navigation is docs/index.md: one section for each heading, with the pages that it lists. */
 function sidebar() {
-  const rows = readFileSync(resolve(root, "docs/index.md"), "utf8").matchAll(/^\| (\w+) \| (\[.*) \|$/gm);
-  return [...rows].map(([, text, links]) => ({
-    text,
+  const sections = readFileSync(resolve(root, "docs/index.md"), "utf8").split(/^## /m).slice(1);
+  return sections.map((section) => ({
+    text: section.match(/.*/)[0],
     collapsed: false,
-    items: [...links.matchAll(/\[(.+?)\]\((.+?)\.md\)/g)].map(([, text, page]) => ({
+    items: [...section.matchAll(/^- \[(.+?)\]\((.+?)\.md\)/gm)].map(([, text, page]) => ({
       text,
       link: posix.join("/docs", page),
     })),

@@ -40,7 +40,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Asks each kind of names the same questions in the same situations; `docs/guide/registries.md` has the answers.
+/// Asks each kind of names the same questions in the same situations. The answers are in
+/// `docs/reference/registries.md`.
 class DecisionMatrixTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -261,7 +262,7 @@ class DecisionMatrixTest {
             rows.add(row(question.title, columns.stream().map(column -> column.get(question))));
         }
 
-        assertThat(Files.readString(Path.of("../..", "docs", "guide", "registries.md")))
+        assertThat(Files.readString(Path.of("../..", "docs", "reference", "registries.md")))
                 .contains(String.join("\n", rows));
     }
 

@@ -20,6 +20,10 @@ import java.util.stream.Stream;
 /// and `*`, with optional steps (`*/15`). Months and days of the week have three-letter names, and Sunday is 0 or 7.
 /// `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly` stand for whole expressions. There are no seconds.
 ///
+/// Names may have either case, and Sunday may begin or end a range. A step can also follow a range (`8-18/2`) or a
+/// first value (`5/15`). `$` is the last day of the month. `@midnight` means `@daily`, and `@annually` `@yearly`.
+/// `0 6 * * * || 30 7 * * *` has the times of both expressions.
+///
 /// A date matches if either day field matches it. If one of the two begins with `*`, both have to match.
 ///
 /// Daylight saving time affects two kinds of expressions differently:
@@ -29,7 +33,7 @@ import java.util.stream.Stream;
 /// - An expression whose minute or hour **begins with `*`** follows the wall clock. It does not fire for skipped
 ///   times, and fires in both passes of a repeated hour.
 ///
-/// @param expression as in a `crontab`; `docs/guide/timers.md` has the whole syntax
+/// @param expression as in a `crontab`
 public record CronSchedule(String expression, ZoneId zone) {
 
     /// From here on each zone has only the changes that recur every year.
