@@ -180,6 +180,14 @@ public record ClusterConfig(
         });
     }
 
+    /// As [#cookie(Cookie)], with the secret itself.
+    ///
+    /// @throws IllegalArgumentException if it has fewer than 16 characters
+    /// @since 0.5
+    public ClusterConfig cookie(String secret) {
+        return cookie(new Cookie(secret));
+    }
+
     /// Cookies that may change while the node runs, such as those in a file. Replaces [#cookie(Cookie)].
     public ClusterConfig cookies(Cookies cookies) {
         return with(draft -> {

@@ -27,7 +27,8 @@ public record Cookie(String secret) {
 
     public Cookie {
         if (secret.length() < LENGTH_MIN) {
-            throw new IllegalArgumentException("a cookie needs at least " + LENGTH_MIN + " characters");
+            throw new IllegalArgumentException(
+                    "a cookie needs at least " + LENGTH_MIN + " characters, such as those of `openssl rand -hex 16`");
         }
     }
 

@@ -186,4 +186,12 @@ class ClusterConfigTest {
 
         assertThat(copied.hosts()).containsExactly("127.0.0.1:7801");
     }
+
+    @Test
+    void aCookieMayBeTextOfSixteenCharacters() {
+        assertThat(config.cookie("secret_token_16c").cookie()).contains(new Cookie("secret_token_16c"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> config.cookie("secret_token"))
+                .withMessageContainingAll("16 characters", "openssl rand");
+    }
 }

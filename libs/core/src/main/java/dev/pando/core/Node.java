@@ -155,6 +155,15 @@ public final class Node implements AutoCloseable {
         return starter.launch(Launch.of(body));
     }
 
+    /// As [#spawn(ProcessBody)], under a name. The process has the name when this method returns.
+    ///
+    /// @throws IllegalStateException when the name is taken
+    /// @since 0.5
+    public Pid spawn(ProcessBody body, Name name) {
+        requireNonNull(name, "name");
+        return starter.launch(Launch.of(body).name(name));
+    }
+
     /// Starts a behaviour and waits until it is initialised. [#close] stops it, last started first.
     ///
     /// @throws ExitException with the reason when its initialisation fails

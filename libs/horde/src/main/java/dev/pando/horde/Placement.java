@@ -75,6 +75,13 @@ public interface Placement {
         return consistentHash().withQuorum(Quorum.of(voters));
     }
 
+    /// As [#quorum(NodeName...)], with names such as `alpha` or `alpha@host`.
+    ///
+    /// @since 0.5
+    static Placement quorum(String voter, String... others) {
+        return consistentHash().withQuorum(Quorum.of(voter, others));
+    }
+
     /// Adds a quorum: a node that sees too few of the voters stops its children until it sees enough again. See
     /// [DistributedSupervisor].
     default Placement withQuorum(Quorum quorum) {

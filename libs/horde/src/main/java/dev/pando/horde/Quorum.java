@@ -7,13 +7,15 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// A set of voters. Children run only on nodes that see more than half of them. See [Placement#withQuorum].
 ///
 /// ```java
-/// Placement placement = Placement.quorum(
-///         NodeName.of("a@10.0.0.1"), NodeName.of("b@10.0.0.2"), NodeName.of("c@10.0.0.3"));
+/// Placement placement = Placement.quorum("shop-0", "shop-1", "shop-2");
 /// ```
+///
+/// A voter must keep its name across restarts, as the pod of a StatefulSet does.
 ///
 /// Every configured voter counts, even one that cannot be reached or has never joined. So at most one side of a
 /// partition has a majority. Choose an odd number: 4 voters need 3, just as 5 do, and an even split would stop all
@@ -57,6 +59,15 @@ public record Quorum(List<NodeName> voters, Duration margin, Duration grace) {
 
     public static Quorum of(NodeName... voters) {
         return new Quorum(Arrays.asList(voters), MARGIN, GRACE);
+    }
+
+    /// As [#of(NodeName...)], with names such as `alpha` or `alpha@host`.
+    ///
+    /// @since 0.5
+    public static Quorum of(String voter, String... others) {
+        return of(Stream.concat(Stream.of(voter), Arrays.stream(others))
+                .map(NodeName::of)
+                .toArray(NodeName[]::new));
     }
 
     /// Sets how long the majority waits before a failover.

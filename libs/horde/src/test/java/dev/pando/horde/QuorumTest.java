@@ -129,4 +129,10 @@ class QuorumTest {
                     .isEqualTo(Placement.random().place("child-" + i, 7, candidates));
         }
     }
+
+    @Test
+    void votersMayBeNamedByText() {
+        assertThat(Placement.quorum("a", "b@host", "c").required())
+                .contains(Quorum.of(NodeName.of("a"), NodeName.of("b@host"), NodeName.of("c")));
+    }
 }
