@@ -83,6 +83,8 @@ public final class Rules {
             // Read the ids and the nested types of entities.
             .and(notWithin("dev\\.pando\\.entities\\.internal\\.base\\.(EntityId|Kind|JobClasses|Prototype)"))
             .and(notWithin("dev\\.pando\\.testkit\\.SimulatedClusterExtension"))
+            // Finds the servers of `pando node --class-path`.
+            .and(notWithin("dev\\.pando\\.cli\\.node\\.ApplicationClasses"))
             // JDBC's interfaces have up to 200 methods.
             .and(notWithin("dev\\.pando\\.sql\\.internal\\.jdbc\\.Proxies"))
             .should()

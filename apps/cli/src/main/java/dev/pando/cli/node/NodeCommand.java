@@ -22,6 +22,7 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,6 +55,14 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
     @Option(names = "--shell", description = "Opens a JShell with the node at hand.")
     boolean shell;
 
+    @Option(
+            names = {"--class-path", "-cp"},
+            paramLabel = "PATH",
+            description = "Your application's classes, as for java -cp. The node registers their servers, and the shell"
+                    + " imports those packages.")
+    @Nullable
+    String classPath;
+
     @Option(names = "--verbose", description = "Logs what the node does, to standard error.")
     boolean verbose;
 
@@ -71,8 +80,11 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
         ClusterConfig config = member.cluster(file);
         names.check(file);
         http.check(file);
+        ApplicationClasses application =
+                classPath == null ? ApplicationClasses.none() : ApplicationClasses.of(classPath, this::warn);
         Node node = node(file);
         try {
+            application.registerOn(node, this::warn);
             Cluster joined = Cluster.of(node, config);
             Optional<GlobalRegistry> global = names.registry(joined, file);
             Topologies topologies = Topologies.of(joined, member.topologies(file, http.isOn(file)));
@@ -89,7 +101,7 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
                             .toArray(ChildSpec[]::new));
             if (shell) {
                 ClusterOptions.start(node, tree);
-                return NodeShell.run(joined, global);
+                return NodeShell.run(joined, global, application);
             }
             return Application.of(node, tree)
                     .beforeStop(() -> joined.demonitorNodes(watch))
@@ -97,6 +109,10 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
         } finally {
             node.close();
         }
+    }
+
+    private void warn(String problem) {
+        spec.commandLine().getErr().println("--class-path: " + problem);
     }
 
     private Node node(NodeFile file) {

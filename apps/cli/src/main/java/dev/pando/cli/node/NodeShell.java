@@ -1,13 +1,25 @@
 package dev.pando.cli.node;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.core.ExitException;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
 import dev.pando.global.GlobalRegistry;
+import dev.pando.horde.Child;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Placement;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import jdk.jshell.tool.JavaShellToolBuilder;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +31,18 @@ public final class NodeShell {
 
     private static final AtomicReference<@Nullable Hand> AT_HAND = new AtomicReference<>();
 
-    private record Hand(Cluster cluster, Optional<GlobalRegistry> global) {}
+    private record Hand(Cluster cluster, Optional<GlobalRegistry> global, ClassLoader loader) {}
 
     private static final String START = """
         import dev.pando.core.*;
         import dev.pando.cluster.*;
+        import dev.pando.horde.*;
         import dev.pando.cli.Say;
+        import static dev.pando.cli.node.NodeShell.worker;
         import java.time.Duration;
         import java.util.*;
-        Cluster cluster = dev.pando.cli.node.NodeShell.cluster();
-        Node node = cluster.node();
+        var cluster = dev.pando.cli.node.NodeShell.cluster();
+        var node = cluster.node();
         """;
 
     private static final String GLOBAL = """
@@ -51,6 +65,37 @@ public final class NodeShell {
                 .orElseThrow(() -> new IllegalStateException("the node runs no registry; start one with --global"));
     }
 
+    /// A running worker of a distributed supervisor. This node asks the others and does not run the supervisor, so
+    /// that no worker is placed in a shell.
+    ///
+    /// @throws NoSuchElementException if no node reports that worker
+    public static Pid worker(String supervisor, String id) {
+        DistributedSupervisor remote = DistributedSupervisor.of(cluster(), supervisor, Placement.consistentHash());
+        List<String> answers = new ArrayList<>();
+        for (NodeName member : cluster().nodes()) {
+            try {
+                Optional<Pid> found = remote.childrenOn(member, Node.CALL).stream()
+                        .filter(child -> child.id().equals(id))
+                        .findFirst()
+                        .flatMap(Child::pid);
+                if (found.isPresent()) {
+                    return found.get();
+                }
+                answers.add(member + " does not run it");
+            } catch (ExitException e) {
+                answers.add(e.getMessage());
+            }
+        }
+        throw new NoSuchElementException("found no worker '" + id + "' of the supervisor '" + supervisor + "': "
+                + (answers.isEmpty()
+                        ? "no node is connected; check --connect, --cluster and the cookie"
+                        : String.join("; ", answers)));
+    }
+
+    static ClassLoader loader() {
+        return hand().loader();
+    }
+
     private static Hand hand() {
         Hand hand = AT_HAND.get();
         if (hand == null) {
@@ -62,7 +107,7 @@ public final class NodeShell {
     /// Runs a shell on standard input and output, until `/exit` or the end of the input. A signal closes the node.
     ///
     /// @return the exit code of the shell
-    static int run(Cluster cluster, Optional<GlobalRegistry> global) throws Exception {
+    static int run(Cluster cluster, Optional<GlobalRegistry> global, ApplicationClasses application) throws Exception {
         Path start = Files.createTempFile("pando", ".jsh");
         // What is entered keeps the thread of the shell, so that it cannot do it.
         Thread shutdown = new Thread(
@@ -73,16 +118,23 @@ public final class NodeShell {
                 "pando-shell-shutdown");
         Runtime.getRuntime().addShutdownHook(shutdown);
         try {
-            Files.writeString(start, global.isPresent() ? START + GLOBAL : START);
-            AT_HAND.set(new Hand(cluster, global));
+            String imports = application
+                    .packages()
+                    .map(name -> "import " + name + ".*;\n")
+                    .collect(Collectors.joining());
+            Files.writeString(start, START + (global.isPresent() ? GLOBAL : "") + imports);
+            AT_HAND.set(new Hand(cluster, global, application.loader()));
             return JavaShellToolBuilder.builder()
                     // What a user has set for jshell stays as it is, and nothing is kept of this one.
                     .persistence(new HashMap<>())
                     .start(
                             "--execution",
-                            "local",
+                            ShellEngine.NAME,
                             "--class-path",
-                            System.getProperty("java.class.path"),
+                            System.getProperty("java.class.path")
+                                    + application.entries().stream()
+                                            .map(entry -> File.pathSeparator + entry)
+                                            .collect(Collectors.joining()),
                             "--startup",
                             start.toString(),
                             "--feedback",

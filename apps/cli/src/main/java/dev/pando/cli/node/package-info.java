@@ -5,6 +5,7 @@
 /// - The configuration file: `NodeFile`, read in blocks of `Options`, and `TopologyFile`. [Given] names where a
 ///   value came from.
 /// - While the node runs: `NodeShell` is its JShell, and `NodeWatch` prints which nodes come and go.
+/// - The user's own classes: `ApplicationClasses` loads them, and [ShellEngine] shares them with the shell.
 @NullMarked
 package dev.pando.cli.node;
 

@@ -69,6 +69,11 @@ final class Remedies {
 
     /// For the class of a value that is being serialized.
     static String ofValue(Class<?> type) {
+        if (isOfShell(type)) {
+            return (isNameless(type) ? "this code" : type.getSimpleName())
+                    + " was typed into the shell, so no other node has it; deploy it as a public record of your"
+                    + " application, and start the shell with --class-path. JDK values, such as a Map, need neither";
+        }
         if (type.isRecord() || type.isEnum()) {
             return type.getName() + " is not listed on this node; add " + type.getSimpleName() + ".class "
                     + WHERE_TO_LIST + ", on every node";
@@ -85,7 +90,7 @@ final class Remedies {
         if (type.isRecord() || type.isEnum()) {
             return declared.getSimpleName() + " " + ofValue(type);
         }
-        return isNameless(type)
+        return isNameless(type) || isOfShell(type)
                 ? ofValue(type)
                 : type.getName() + " is not a record; " + asRecord(type)
                         + ", and get the services that it needs with Self.resource";
@@ -175,6 +180,11 @@ final class Remedies {
 
     private static boolean isNameless(Class<?> type) {
         return type.isHidden() || type.isSynthetic() || type.isAnonymousClass();
+    }
+
+    /// JShell wraps each snippet in a class of such a name.
+    private static boolean isOfShell(Class<?> type) {
+        return type.getName().startsWith("REPL.$JShell$");
     }
 
     private static boolean isOfJdk(Class<?> type) {
