@@ -30,7 +30,7 @@
       <directory>${project.basedir}/../../examples</directory>
       <outputDirectory>examples</outputDirectory>
       <excludes>
-        <exclude>auction/target/**</exclude>
+        <exclude>*/target/**</exclude>
         <exclude>auction/auction.db*</exclude>
       </excludes>
       <fileMode>0644</fileMode>

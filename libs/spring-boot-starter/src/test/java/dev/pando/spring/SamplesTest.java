@@ -23,6 +23,7 @@ final class SamplesTest {
     private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
 
     private static final String HEAD = """
+        package shop;
         import static org.junit.jupiter.api.Assertions.assertEquals;
         import dev.pando.*;
         import dev.pando.cluster.topics.*;

@@ -43,7 +43,7 @@ final class CompiledSamples {
         arguments.add(write("given", "Given", Sample.GIVEN));
         Set<String> taken = new HashSet<>();
         for (Sample sample : samples.reversed()) {
-            String packageName = sample.page().replaceAll("\\W", "_");
+            String packageName = sample.pagePackage();
             // A page may show a type twice. Its other blocks use the last version.
             if (!taken.add(packageName + "." + sample.className())) {
                 packageName += "_" + sample.line();

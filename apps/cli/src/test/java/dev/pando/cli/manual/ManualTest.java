@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.pando.cli.manual.Samples.Block;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.testkit.engine.Events;
 
-/// Every Java block of the manual and the Javadoc compiles, and does what its page claims.
+/// Every Java block of the manual and the Javadoc compiles inside a package, and does what its page claims.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 final class ManualTest {
@@ -61,6 +63,18 @@ final class ManualTest {
     void everyOutputFollowsAProgram() {
         assertThat(blocks.stream().filter(block -> block.language().equals("output")))
                 .hasSameSizeAs(programs().toList());
+    }
+
+    @Test
+    void theFinanceExampleIsTheCodeOfItsPage() throws IOException {
+        List<String> files = new ArrayList<>();
+        for (Path file : Samples.files(Path.of("../../examples/finance/src"), Integer.MAX_VALUE, ".java")) {
+            files.add(Files.readString(file).replace("\r\n", "\n"));
+        }
+
+        assertThat(files)
+                .isNotEmpty()
+                .isSubsetOf(manual.stream().map(Sample::code).toList());
     }
 
     @Test

@@ -1,14 +1,12 @@
 package dev.pando.cli.manual;
 
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /// A block fenced as `java`.
 ///
-/// A block with imports is a whole file, and gets no others. A block without imports is a fragment: it may use all of
-/// Pando, and the variables and servers of [#GIVEN]. The blocks of one page share a package.
+/// A block with imports is a whole file, and gets nothing but a package. A block without imports is a fragment: it may
+/// use all of Pando, and the variables and servers of [#GIVEN]. The blocks of one page share a package.
 ///
 /// @param page the path of its file, from the project's root
 /// @param setup the `sh` blocks before it on its page
@@ -16,8 +14,9 @@ import java.util.stream.Collectors;
 record Sample(String page, int line, String code, String setup, Optional<String> output) {
 
     private static final Pattern IMPORT = Pattern.compile("^import .*;$", Pattern.MULTILINE);
-    private static final Pattern MAIN = Pattern.compile("^void main\\(", Pattern.MULTILINE);
-    private static final Pattern TYPE = Pattern.compile("^(?:class|record) (\\w+)", Pattern.MULTILINE);
+    private static final Pattern PACKAGE = Pattern.compile("^package .*;");
+    private static final Pattern TYPE =
+            Pattern.compile("^(?:public |final )*(?:class|record) (\\w+)", Pattern.MULTILINE);
 
     /// The start of a fragment that has members. An empty record before statements is local to them.
     private static final Pattern DECLARATION = Pattern.compile("@|interface |record (?!.*\\{}\n\n[A-Z]\\S* \\w+ = )");
@@ -97,20 +96,24 @@ record Sample(String page, int line, String code, String setup, Optional<String>
         }
         """;
 
-    /// The top-level type that other blocks of the page can use.
-    Optional<String> declaredType() {
-        Matcher type = TYPE.matcher(code);
-        return !isFragment() && !isCompactFile() && type.find() ? Optional.of(type.group(1)) : Optional.empty();
-    }
-
-    /// The class that holds the code.
+    /// The class that holds the code: in a whole file the one with `main`, or else the first.
     String className() {
-        return declaredType().orElse("Line" + line);
+        int main = code.indexOf("void main(");
+        return TYPE.matcher(isFragment() ? "" : code)
+                .results()
+                .reduce((earlier, later) -> later.start() < main ? later : earlier)
+                .map(type -> type.group(1))
+                .orElse("Line" + line);
     }
 
-    /// A compact source file cannot be in a package, so it gets the class and the import that the compiler implies.
+    /// The package that the blocks of its page share.
+    String pagePackage() {
+        return page.replaceAll("\\W", "_");
+    }
+
+    /// The file in a package, which replaces its own. It sees the public types of its page from there.
     String source(String packageName) {
-        String head = "package " + packageName + ";\n";
+        String head = "package " + packageName + "; import " + pagePackage() + ".*;\n";
         if (isFragment()) {
             String members =
                     DECLARATION.matcher(code).lookingAt() ? code : "void run() throws Exception {\n" + code + "}";
@@ -118,20 +121,11 @@ record Sample(String page, int line, String code, String setup, Optional<String>
                     page.contains("entities") || page.endsWith("changes.md") ? "given.Given.Entities" : "given.Given";
             return head + IMPORTS + "class " + className() + " extends " + given + " {\n" + members + "}\n";
         }
-        if (isCompactFile()) {
-            String imports = code.lines().filter(IMPORT.asPredicate()).collect(Collectors.joining("\n"));
-            String members = IMPORT.matcher(code).replaceAll("");
-            return head + imports + "\nimport module java.base;\nclass " + className() + " {" + members + "}\n";
-        }
-        return head + code;
+        return head + PACKAGE.matcher(code).replaceFirst("");
     }
 
     private boolean isFragment() {
         return !IMPORT.matcher(code).find();
-    }
-
-    private boolean isCompactFile() {
-        return MAIN.matcher(code).find();
     }
 
     @Override

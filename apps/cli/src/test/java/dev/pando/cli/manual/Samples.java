@@ -92,7 +92,7 @@ final class Samples {
                 .toList();
     }
 
-    private static List<Path> files(Path folder, int depth, String suffix) throws IOException {
+    static List<Path> files(Path folder, int depth, String suffix) throws IOException {
         try (Stream<Path> paths = Files.walk(folder, depth)) {
             return paths.filter(path -> path.toString().endsWith(suffix))
                     .sorted()

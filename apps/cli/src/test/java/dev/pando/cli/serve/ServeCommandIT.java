@@ -45,7 +45,7 @@ class ServeCommandIT {
         """;
 
     private static final Pattern README =
-            Pattern.compile("```\n\\./pando (?<command>serve)\n```\n\n[^`]*\n\n```\n(?<requests>curl [^`]*)```");
+            Pattern.compile("`\\./pando (?<command>serve)`[^`]*\n\n```\n(?<requests>curl [^`]*)```");
 
     @TempDir
     Path folder;

@@ -1,0 +1,38 @@
+package finance;
+
+import static org.junit.jupiter.api.Assertions.*;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.*;
+import dev.pando.horde.*;
+import dev.pando.testkit.*;
+import java.time.Duration;
+import java.util.List;
+
+class PartitionTest implements Setup<Router<String>> {
+    public Protocols protocols() {
+        return Protocols.of(Campaign.class);
+    }
+
+    public Router<String> boot(Node node, Cluster cluster) {
+        var campaigns = DistributedSupervisor.start(cluster, "campaigns", Placement.quorum("n1", "n2", "n3"));
+        return Router.byKey(campaigns, Campaign::spec);
+    }
+
+    @SimulatedCluster(nodes = 3, seeds = 20)
+    void onlyTheMajorityTakesDonations(TestCluster<Router<String>> cluster) {
+        cluster.partition(List.of("n1"));
+        cluster.runFor(Duration.ofSeconds(20));
+        assertThrows(ExitException.class, () -> donate(cluster, "n1"));
+        assertEquals(100, donate(cluster, "n2").total());
+
+        cluster.heal();
+        assertEquals(200, donate(cluster, "n1").total());
+    }
+
+    Campaign.Receipt donate(TestCluster<Router<String>> cluster, String name) {
+        var member = cluster.member(name);
+        var donation = new Campaign.Donate(100);
+        return cluster.call(member.node(), () -> member.app().call("flood", donation, Duration.ofSeconds(30)));
+    }
+}
