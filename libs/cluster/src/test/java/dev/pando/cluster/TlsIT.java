@@ -80,6 +80,15 @@ class TlsIT {
     }
 
     @Test
+    void anEd25519KeyWorksForClientAndServer() throws IOException {
+        Issued edwards = new Certificates(folder.resolve("edwards")).issue("edwards", "-keyalg", "Ed25519");
+
+        LocalCluster.assertTogether(List.of(
+                local.join(local.config(0).tls(edwards.pem()), "node0"),
+                local.join(local.config(1).tls(edwards.pkcs12()), "node1")));
+    }
+
+    @Test
     void nothingOfWhatNodesSayCanBeReadOnTheWire() throws IOException {
         two();
 

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,12 +50,9 @@ final class CertificateFiles implements TlsCredentials {
         identity.check();
         TlsIdentity.Trust trust = given.valid();
         try {
-            KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-            // The store lives in memory only, and its password protects nothing.
-            keys.init(identity.store(new char[0]), new char[0]);
             TlsVerifier verifier = TlsVerifier.of(trust);
             identity.checkSigned(verifier.jdk(), trust);
-            return new Loaded(TlsCredentials.context(keys.getKeyManagers(), verifier), identity);
+            return new Loaded(TlsCredentials.context(new OwnKey(identity.key(), identity.chain()), verifier), identity);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("tls cannot be set up: " + e.getMessage(), e);
         }

@@ -2,19 +2,14 @@ package dev.pando.cluster.internal.credentials;
 
 import java.net.Socket;
 import java.security.GeneralSecurityException;
-import java.security.Principal;
-import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 
 /// Presents a generated key, and trusts a peer if the fingerprint of its key is listed. The handshake proves that the
 /// peer has the private key. Names, dates and signatures in its certificate do not count.
@@ -29,7 +24,8 @@ final class ListedKeys implements TlsCredentials {
     ListedKeys(NodeKey own, Predicate<String> isListed) {
         this.own = own;
         try {
-            context = TlsCredentials.context(new KeyManager[] {new OwnKey(own)}, new Verifier(isListed));
+            context = TlsCredentials.context(
+                    new OwnKey(own.privateKey(), List.of(own.certificate())), new Verifier(isListed));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("tls cannot be set up: " + e.getMessage(), e);
         }
@@ -109,52 +105,6 @@ final class ListedKeys implements TlsCredentials {
         @Override
         public X509Certificate[] getAcceptedIssuers() {
             return new X509Certificate[0];
-        }
-    }
-
-    /// The JDK's key managers need a key store, whose password-based encryption would slow the start down.
-    private static final class OwnKey extends X509ExtendedKeyManager {
-
-        private static final String ALIAS = "node";
-
-        private final NodeKey own;
-
-        OwnKey(NodeKey own) {
-            this.own = own;
-        }
-
-        private @Nullable String alias(String... keyTypes) {
-            return Arrays.asList(keyTypes).contains(own.privateKey().getAlgorithm()) ? ALIAS : null;
-        }
-
-        @Override
-        public @Nullable String chooseClientAlias(String[] keyTypes, Principal[] issuers, Socket socket) {
-            return alias(keyTypes);
-        }
-
-        @Override
-        public @Nullable String chooseServerAlias(String keyType, Principal[] issuers, Socket socket) {
-            return alias(keyType);
-        }
-
-        @Override
-        public String[] getClientAliases(String keyType, Principal[] issuers) {
-            return new String[] {ALIAS};
-        }
-
-        @Override
-        public String[] getServerAliases(String keyType, Principal[] issuers) {
-            return new String[] {ALIAS};
-        }
-
-        @Override
-        public X509Certificate[] getCertificateChain(String alias) {
-            return new X509Certificate[] {own.certificate()};
-        }
-
-        @Override
-        public PrivateKey getPrivateKey(String alias) {
-            return own.privateKey();
         }
     }
 }

@@ -23,9 +23,9 @@ sealed interface TlsCredentials permits CertificateFiles, ListedKeys {
 
     default void refresh(Instant now) {}
 
-    static SSLContext context(KeyManager[] keys, TrustManager trust) throws GeneralSecurityException {
+    static SSLContext context(OwnKey key, TrustManager trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance(PROTOCOL);
-        context.init(keys, new TrustManager[] {trust}, null);
+        context.init(new KeyManager[] {key}, new TrustManager[] {trust}, null);
         // Limits session resumption, which presents no certificate, although that may no longer be trusted. The
         // unit is seconds, and 0 means unlimited.
         context.getServerSessionContext().setSessionTimeout(1);

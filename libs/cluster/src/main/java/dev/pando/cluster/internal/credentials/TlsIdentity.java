@@ -40,7 +40,8 @@ record TlsIdentity(String option, Path file, List<X509Certificate> chain, Privat
         }
 
         KeyStore store() throws GeneralSecurityException, IOException {
-            KeyStore store = empty();
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, null);
             for (int i = 0; i < certificates.size(); i++) {
                 store.setCertificateEntry("ca" + i, certificates.get(i));
             }
@@ -101,18 +102,6 @@ record TlsIdentity(String option, Path file, List<X509Certificate> chain, Privat
                             + "); give the CA that signed it",
                     e);
         }
-    }
-
-    KeyStore store(char[] password) throws GeneralSecurityException, IOException {
-        KeyStore store = empty();
-        store.setKeyEntry("node", key, password, chain.toArray(X509Certificate[]::new));
-        return store;
-    }
-
-    private static KeyStore empty() throws GeneralSecurityException, IOException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        return store;
     }
 
     private boolean fits(PublicKey publicKey) {
