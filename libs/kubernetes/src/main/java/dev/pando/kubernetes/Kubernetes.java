@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -26,9 +27,11 @@ import org.slf4j.LoggerFactory;
 /// the Endpoints API, which Kubernetes deprecates since 1.33. Pods that are terminating, have
 /// failed or have ended are left out.
 ///
-/// **Readiness.** By default only ready pods are found in a service. When a pod is ready only
-/// once it has joined the cluster, the first pods wait for each other for ever. Then set
-/// `notReadyAddresses`, or `publishNotReadyAddresses` in the service, or look up
+/// A lookup fails if the selector matches nothing, or only services without any pod, since a node must at least
+/// find its own pod.
+///
+/// **Readiness.** By default only ready pods are found in a service, so pods that start together get ready before
+/// they meet. To prevent that, set `notReadyAddresses`, or `publishNotReadyAddresses` in the service, or look up
 /// [IpLookupMode#PODS], which takes pods ready or not.
 ///
 /// **Addresses.** A dual-stack pod is listed once, with the address family on which this node listens. If this
@@ -43,7 +46,7 @@ import org.slf4j.LoggerFactory;
 /// @param ipLookupMode what is looked up
 /// @param serviceName the headless service that is in names of [Mode#HOSTNAME], and only needed
 ///     there
-/// @param clusterName names end in it and `.local`
+/// @param clusterName libcluster's way to set the cluster domain, which is this name and `.local`
 /// @param master the API server; that of the pod's own cluster when empty. Over `http`, as to
 ///     `kubectl proxy`, no token is sent
 /// @param serviceAccountPath the folder with `token`, `namespace` and `ca.crt`. Without `ca.crt`
@@ -53,6 +56,8 @@ import org.slf4j.LoggerFactory;
 /// @param pollingInterval the time between two lookups
 /// @param port where the nodes listen
 /// @param notReadyAddresses takes pods behind the service that are not ready, too
+/// @param clusterDomain the end of the names in [Mode#DNS] and [Mode#HOSTNAME]. When empty, a `clusterName` other
+///     than `cluster` decides, then the environment's `CLUSTER_DOMAIN`. The default is `cluster.local`
 public record Kubernetes(
         String nodeBasename,
         String selector,
@@ -66,13 +71,15 @@ public record Kubernetes(
         boolean useCachedResources,
         Duration pollingInterval,
         int port,
-        boolean notReadyAddresses)
+        boolean notReadyAddresses,
+        Optional<String> clusterDomain)
         implements DiscoveryStrategy {
 
     private static final Logger log = LoggerFactory.getLogger(Kubernetes.class);
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
     private static final Pattern DOMAIN = Pattern.compile("[A-Za-z0-9_-]+(\\.[A-Za-z0-9_-]+)*");
+    private static final String CLUSTER_NAME = "cluster";
     private static final int PORT_MAX = 65_535;
 
     /// How a pod is addressed. It shapes the address only: all modes ask the API.
@@ -114,6 +121,7 @@ public record Kubernetes(
         namespace.ifPresent(name -> check("namespace", name, LABEL));
         serviceName.ifPresent(name -> check("serviceName", name, LABEL));
         check("clusterName", clusterName, DOMAIN);
+        clusterDomain = clusterDomain.map(domain -> checkedDomain("clusterDomain", domain));
         master.ifPresent(Kubernetes::checkMaster);
         if (!pollingInterval.isPositive()) {
             throw new IllegalArgumentException(
@@ -122,6 +130,38 @@ public record Kubernetes(
         if (port < 1 || port > PORT_MAX) {
             throw new IllegalArgumentException("port: " + port + " is not between 1 and " + PORT_MAX);
         }
+    }
+
+    /// Without a `clusterDomain`.
+    public Kubernetes(
+            String nodeBasename,
+            String selector,
+            Optional<String> namespace,
+            Mode mode,
+            IpLookupMode ipLookupMode,
+            Optional<String> serviceName,
+            String clusterName,
+            Optional<URI> master,
+            Path serviceAccountPath,
+            boolean useCachedResources,
+            Duration pollingInterval,
+            int port,
+            boolean notReadyAddresses) {
+        this(
+                nodeBasename,
+                selector,
+                namespace,
+                mode,
+                ipLookupMode,
+                serviceName,
+                clusterName,
+                master,
+                serviceAccountPath,
+                useCachedResources,
+                pollingInterval,
+                port,
+                notReadyAddresses,
+                Optional.empty());
     }
 
     @Override
@@ -143,7 +183,7 @@ public record Kubernetes(
                 Mode.IP,
                 IpLookupMode.ENDPOINTS,
                 Optional.empty(),
-                "cluster",
+                CLUSTER_NAME,
                 Optional.empty(),
                 SERVICE_ACCOUNT,
                 false,
@@ -170,6 +210,13 @@ public record Kubernetes(
 
     public Kubernetes clusterName(String clusterName) {
         return with(draft -> draft.clusterName = clusterName);
+    }
+
+    /// The DNS domain of the Kubernetes cluster, such as `k8s.example.org`.
+    ///
+    /// @since 0.5
+    public Kubernetes clusterDomain(String clusterDomain) {
+        return with(draft -> draft.clusterDomain = Optional.of(clusterDomain));
     }
 
     public Kubernetes master(URI master) {
@@ -231,12 +278,25 @@ public record Kubernetes(
     Optional<String> host(Member member, String namespace) {
         return switch (mode) {
             case IP -> Optional.of(member.address());
-            case DNS -> Optional.of(member.dashed() + "." + namespace + ".pod." + clusterName + ".local");
+            case DNS -> Optional.of(member.dashed() + "." + namespace + ".pod." + domain(System.getenv()));
             case HOSTNAME ->
                 member.hostname()
-                        .map(host -> host + "." + serviceName.orElseThrow() + "." + namespace + ".svc." + clusterName
-                                + ".local");
+                        .map(host -> host + "." + serviceName.orElseThrow() + "." + namespace + ".svc."
+                                + domain(System.getenv()));
         };
+    }
+
+    String domain(Map<String, String> environment) {
+        String variable = environment.getOrDefault("CLUSTER_DOMAIN", "").strip();
+        return clusterDomain.orElseGet(() -> clusterName.equals(CLUSTER_NAME) && !variable.isEmpty()
+                ? checkedDomain("CLUSTER_DOMAIN", variable)
+                : clusterName + ".local");
+    }
+
+    private static String checkedDomain(String option, String text) {
+        String domain = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+        check(option, domain, DOMAIN);
+        return domain;
     }
 
     private static boolean isNodeName(String name) {
@@ -277,6 +337,7 @@ public record Kubernetes(
         Duration pollingInterval;
         int port;
         boolean notReadyAddresses;
+        Optional<String> clusterDomain;
 
         Draft(Kubernetes from) {
             nodeBasename = from.nodeBasename;
@@ -292,6 +353,7 @@ public record Kubernetes(
             pollingInterval = from.pollingInterval;
             port = from.port;
             notReadyAddresses = from.notReadyAddresses;
+            clusterDomain = from.clusterDomain;
         }
 
         Kubernetes build() {
@@ -308,7 +370,8 @@ public record Kubernetes(
                     useCachedResources,
                     pollingInterval,
                     port,
-                    notReadyAddresses);
+                    notReadyAddresses,
+                    clusterDomain);
         }
     }
 }

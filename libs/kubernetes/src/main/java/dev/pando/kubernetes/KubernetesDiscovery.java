@@ -43,8 +43,10 @@ final class KubernetesDiscovery<T extends HasMetadata> implements Discovery {
 
     @Override
     public List<Endpoint> lookup(Duration timeout) throws IOException, InterruptedException {
+        List<T> objects = list(timeout);
+        requirePods(objects);
         Map<String, Set<Member>> found = new TreeMap<>();
-        for (T object : list(timeout)) {
+        for (T object : objects) {
             found.put(object.getMetadata().getName(), source.members().apply(object));
         }
         List<Endpoint> endpoints = endpoints(found.values());
@@ -54,6 +56,24 @@ final class KubernetesDiscovery<T extends HasMetadata> implements Discovery {
                     seat, request("watch"), watcher -> source.watch().apply(query(), watcher), this::heard);
         }
         return endpoints;
+    }
+
+    /// The API also lists pods that are not ready, so even a first node finds its own.
+    private void requirePods(List<T> objects) throws IOException {
+        String selector = "the selector '" + options.selector() + "' in namespace " + api.namespace();
+        if (objects.isEmpty()) {
+            throw new IOException(
+                    switch (options.ipLookupMode()) {
+                        case ENDPOINTS ->
+                            "no service matches " + selector + "; add these labels to the service's metadata.labels,"
+                                    + " or set ipLookupMode PODS to match the labels of pods";
+                        case PODS -> "no pod matches " + selector + "; compare it with the labels of the pods";
+                    });
+        }
+        if (objects.stream().noneMatch(source.hasPods())) {
+            throw new IOException("the service that matches " + selector
+                    + " has no pods; compare its spec.selector with the labels of the pods");
+        }
     }
 
     /// The client has no timeout per request, so the request runs on another thread, which is interrupted at the

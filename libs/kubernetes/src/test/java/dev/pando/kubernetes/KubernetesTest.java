@@ -65,9 +65,47 @@ final class KubernetesTest extends ApiServerFixture {
     }
 
     @Test
-    void noPodsIsAnAnswer() throws Exception {
+    void aSelectorThatMatchesNothingIsAnError() {
+        assertThatThrownBy(() -> seats.found(strategy()))
+                .hasMessageContainingAll("no service matches", "app=pando", "shop", "metadata.labels");
+        assertThatThrownBy(() -> seats.found(strategy().ipLookupMode(PODS))).hasMessageContaining("no pod matches");
+    }
+
+    @Test
+    void aServiceThatSelectsNoPodIsAnError() {
+        server.create(slice());
+
+        assertThatThrownBy(() -> seats.found(strategy())).hasMessageContainingAll("has no pods", "spec.selector");
+    }
+
+    @Test
+    void aFirstPodThatIsNotReadyGetsAnEmptyAnswer() throws Exception {
+        server.create(slice(endpoint("a", "10.0.0.1")
+                .editConditions()
+                .withReady(false)
+                .endConditions()
+                .build()));
+
         assertThat(seats.found(strategy())).isEmpty();
-        assertThat(seats.found(strategy().ipLookupMode(PODS))).isEmpty();
+    }
+
+    @Test
+    void namesEndInTheClusterDomain() throws Exception {
+        server.create(slice(endpoint("a", "10.0.0.1").build()));
+        Kubernetes custom = strategy().clusterDomain("k8s.example.").serviceName("nodes");
+
+        assertThat(seats.found(custom.mode(DNS))).containsExactly("10-0-0-1.shop.pod.k8s.example:7800");
+        assertThat(seats.found(custom.mode(HOSTNAME))).containsExactly("a.nodes.shop.svc.k8s.example:7800");
+    }
+
+    @Test
+    void theClusterDomainComesFromTheEnvironmentUnlessAnOptionSetsIt() {
+        Map<String, String> environment = Map.of("CLUSTER_DOMAIN", "k8s.example");
+
+        assertThat(strategy().domain(Map.of())).isEqualTo("cluster.local");
+        assertThat(strategy().domain(environment)).isEqualTo("k8s.example");
+        assertThat(strategy().clusterName("east").domain(environment)).isEqualTo("east.local");
+        assertThat(strategy().clusterDomain("west.example").domain(environment)).isEqualTo("west.example");
     }
 
     @Test
@@ -132,6 +170,8 @@ final class KubernetesTest extends ApiServerFixture {
 
     @Test
     void freshAnswersAreAskedForWithoutAVersion() throws Exception {
+        server.create(podAt("a", "10.0.0.1"), slice(endpoint("a", "10.0.0.1").build()));
+
         for (Kubernetes.IpLookupMode mode : Kubernetes.IpLookupMode.values()) {
             seats.found(strategy().ipLookupMode(mode));
             assertThat(asked()).doesNotContain("resourceVersion");
@@ -234,7 +274,6 @@ final class KubernetesTest extends ApiServerFixture {
     @Test
     void podsThatComeAndGoAreFollowed() throws Exception {
         Discovery discovery = seats.open(strategy().ipLookupMode(PODS));
-        assertThat(Seats.found(discovery)).isEmpty();
 
         server.create(podAt("a", "10.0.0.1"), podAt("b", "10.0.0.2"));
         assertThat(Seats.found(discovery)).containsExactly("10.0.0.1:7800", "10.0.0.2:7800");

@@ -142,6 +142,7 @@ final class ManifestsTest {
         try (ApiServer server = ApiServer.http();
                 Seats seats = new Seats(folder);
                 Discovery discovery = seats.open(seats.strategy(server))) {
+            server.create(ApiServer.slice(ApiServer.endpoint("a", "10.0.0.1").build()));
             discovery.lookup(Seats.TIMEOUT);
             server.awaitWatch();
 

@@ -106,7 +106,9 @@ public final class HttpOptions {
     Optional<URI> start(Cluster cluster, Topologies topologies, Optional<GlobalRegistry> global, NodeFile file) {
         HealthChecks health = HealthChecks.of(cluster.node())
                 .check("cluster", ReadinessCheck.joined(topologies))
-                .members(cluster, monitor(file).expected(), List.of());
+                .members(cluster, monitor(file).expected(), List.of())
+                .discovery(topologies)
+                .inhibit("cluster", "discovery");
         if (global.isPresent()) {
             health = health.check("registry " + global.get().name(), new QuorumCheck(cluster, global.get()));
         }

@@ -138,7 +138,8 @@ final class TopologyFile {
                 options.flag("kubernetes_use_cached_resources", plain.useCachedResources()),
                 options.time("polling_interval", plain.pollingInterval()),
                 options.number("port", plain.port()),
-                options.flag("not_ready_addresses", plain.notReadyAddresses()));
+                options.flag("not_ready_addresses", plain.notReadyAddresses()),
+                options.optionalText("cluster_domain"));
     }
 
     /// libcluster's users give a host alone.

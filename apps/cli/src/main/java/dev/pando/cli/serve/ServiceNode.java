@@ -139,7 +139,9 @@ record ServiceNode(
         ReadinessCheck joined = ReadinessCheck.joined(topologies);
         HealthChecks checks = HealthChecks.of(node)
                 .check("cluster", () -> isOnItsOwn() ? Optional.empty() : joined.problem())
-                .members(cluster, expected, voters);
+                .members(cluster, expected, voters)
+                .discovery(topologies)
+                .inhibit("cluster", "discovery");
         return run(
                 children, workers, notices, checks, cluster, Console.of(cluster).topologies(topologies), expected);
     }

@@ -32,5 +32,10 @@ final class AddressLiterals {
                 || address(host).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
+    /// Whether one is an IPv4 address, and the other an IPv6 address.
+    static boolean differInVersion(String one, String other) {
+        return address(one).isPresent() && address(other).isPresent() && one.contains(":") != other.contains(":");
+    }
+
     private AddressLiterals() {}
 }

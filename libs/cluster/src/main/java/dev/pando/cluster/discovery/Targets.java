@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// Decides which endpoints a topology connects to, and when. A pure state machine.
@@ -24,6 +26,10 @@ record Targets(SortedMap<Endpoint, Target> known) {
     private static final Duration PAUSE_MIN = Duration.ofMillis(500);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
     private static final int DOUBLINGS_MAX = 6;
+
+    /// An endpoint is missing after this many consecutive failed attempts. They take about half a minute, which is
+    /// enough for nodes that start together to find each other.
+    static final int MISSING_AFTER = 5;
 
     /// One endpoint.
     ///
@@ -41,6 +47,19 @@ record Targets(SortedMap<Endpoint, Target> known) {
 
         static Target due(long nowNanos) {
             return new Target(Optional.empty(), Optional.empty(), false, Optional.empty(), 0, 0, nowNanos);
+        }
+
+        boolean isMissing() {
+            return misses == 0 && failures >= MISSING_AFTER;
+        }
+
+        /// Whether it has been tried, and its name has never had an address.
+        boolean isUnresolved() {
+            return failures > 0 && address.isEmpty();
+        }
+
+        Target dueAt(long dueNanos) {
+            return new Target(address, met, connected, trying, misses, failures, dueNanos);
         }
 
         Target misses(int misses) {
@@ -75,6 +94,9 @@ record Targets(SortedMap<Endpoint, Target> known) {
         ///
         /// @param connected all nodes there is a session with, this one included
         record Looked(Set<NodeName> connected) implements Event {}
+
+        /// A node has connected. It may be a missing one, which must not stay so until its back-off ends.
+        record Joined() implements Event {}
 
         /// An attempt has ended.
         ///
@@ -111,6 +133,25 @@ record Targets(SortedMap<Endpoint, Target> known) {
         return new Targets(new TreeMap<>());
     }
 
+    /// The endpoints of the last lookup at which no node can be reached. DNS lists a dual-stack host twice, so
+    /// addresses of the other IP version count only if there are no others.
+    List<Endpoint> missing(Endpoint own) {
+        Predicate<Endpoint> usable = endpoint -> !AddressLiterals.differInVersion(own.host(), endpoint.host());
+        boolean anyUsable = known.keySet().stream().anyMatch(usable);
+        return known.entrySet().stream()
+                .filter(entry -> entry.getValue().isMissing())
+                .map(Map.Entry::getKey)
+                .filter(endpoint -> !anyUsable || usable.test(endpoint))
+                .toList();
+    }
+
+    /// Whether the last lookup has returned only names without an address.
+    boolean noNameResolves() {
+        List<Target> listed =
+                known.values().stream().filter(target -> target.misses() == 0).toList();
+        return !listed.isEmpty() && listed.stream().allMatch(Target::isUnresolved);
+    }
+
     Move on(Event event, long nowNanos, RandomGenerator random) {
         SortedMap<Endpoint, Target> next = new TreeMap<>(known);
         List<Effect> effects = new ArrayList<>();
@@ -120,6 +161,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
                 giveUp(next, missesMax, effects);
             }
             case Event.Looked(Set<NodeName> connected) -> looked(next, connected, nowNanos, random, effects);
+            case Event.Joined _ -> next.replaceAll((_, target) -> target.isMissing() ? target.dueAt(nowNanos) : target);
             case Event.Tried tried -> tried(next, tried, nowNanos, random, effects);
         }
         connect(next, nowNanos, effects);

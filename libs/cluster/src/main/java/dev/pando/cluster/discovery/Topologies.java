@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Finds the other nodes of a cluster and connects to them.
@@ -94,5 +95,21 @@ public final class Topologies implements Supervisable {
             found.add(node.call(server(topology), new TopologyServer.Status(), CALL_TIMEOUT));
         }
         return found;
+    }
+
+    /// Why this node may be on one side of a split-brain, with the remedy; empty if discovery shows no sign of one.
+    /// Waits up to 5 seconds for each topology.
+    ///
+    /// There is a problem while a listed endpoint has failed five connection attempts in a row, which takes about half
+    /// a minute, unless the strategy [is a scan][DiscoveryStrategy#isScan]. There is also one while this node is alone
+    /// and a lookup fails.
+    ///
+    /// @throws ExitException with `NoProcess` when they have not been started
+    /// @since 0.5
+    public Optional<String> problem() {
+        return all.stream()
+                .flatMap(topology ->
+                        cluster.node().call(server(topology), new TopologyServer.Problem(), CALL_TIMEOUT).stream())
+                .reduce((first, second) -> first + "; " + second);
     }
 }

@@ -25,6 +25,8 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
 
     record Status() implements Message, Call<TopologyStatus> {}
 
+    record Problem() implements Message, Call<Optional<String>> {}
+
     /// A lookup is due.
     record Look() implements Message, Cast {}
 
@@ -57,6 +59,9 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
             case Status status -> {
                 return Step.reply(status, state.status(), state);
             }
+            case Problem problem -> {
+                return Step.reply(problem, state.problem(), state);
+            }
             case Look _ -> state.look();
             case Changed _ -> state.lookNow();
             case Tick _ -> state.tick();
@@ -71,7 +76,8 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
     @Override
     public Step<TopologyState> handleInfo(Signal signal, TopologyState state) {
         switch (signal) {
-            case NodeUp _, NodeDown _ -> state.looked();
+            case NodeUp _ -> state.joined();
+            case NodeDown _ -> state.looked();
             case Exit(Pid from, ExitReason reason) -> state.ended(from, reason);
             default -> {}
         }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -28,9 +29,7 @@ final class TopologyState {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
     private static final int DOUBLINGS_MAX = 5;
-    /// The log warns after this many consecutive failed attempts. They take about half a minute, which is enough
-    /// for nodes that start together to find each other.
-    private static final int WARNS_AFTER = 5;
+    private static final int NAMED_ENDPOINTS_MAX = 5;
 
     /// Extra time in which a lookup can detect its own timeout.
     private static final Duration GRACE = Duration.ofSeconds(1);
@@ -196,7 +195,18 @@ final class TopologyState {
     }
 
     void tried(Endpoint endpoint, Optional<InetSocketAddress> address, Optional<NodeName> node) {
+        boolean reported = targets.noNameResolves();
         move(new Targets.Event.Tried(endpoint, address, node));
+        if (!reported) {
+            unresolved().ifPresent(why -> log.warn("{}: {}", subject(), why));
+        }
+    }
+
+    void joined() {
+        looked();
+        if (!topology.strategy().isScan()) {
+            move(new Targets.Event.Joined());
+        }
     }
 
     private void move(Targets.Event event) {
@@ -209,7 +219,9 @@ final class TopologyState {
     private String remedy(Endpoint missed) {
         return topology.strategy() instanceof TableDiscovery
                 ? TableDiscovery.explainUnreachable(seat.listens(), missed)
-                : "Start the node there, or take the address out of what " + strategy() + " reports";
+                : "If a node runs there, check DNS, firewalls and network policies, and compare its cookie, cluster"
+                        + " name and TLS. Otherwise start it, or take the address out of what"
+                        + " " + strategy() + " reports";
     }
 
     private void perform(Targets.Effect effect) {
@@ -223,7 +235,8 @@ final class TopologyState {
             }
             case Targets.Effect.Unreachable(Endpoint endpoint, int times) -> {
                 // Warn once for each outage.
-                boolean isMissed = times == WARNS_AFTER && !topology.strategy().isScan();
+                boolean isMissed =
+                        times == Targets.MISSING_AFTER && !topology.strategy().isScan();
                 log.atLevel(isMissed ? Level.WARN : Level.DEBUG)
                         .log(
                                 "{} has found no node of its cluster at {} in {} attempts, and goes on trying. {}",
@@ -274,6 +287,9 @@ final class TopologyState {
     private TopologyServer.Tried outcome(Endpoint endpoint) {
         InetSocketAddress address = new InetSocketAddress(endpoint.host(), endpoint.port());
         if (address.isUnresolved()) {
+            // Readiness counts failed attempts. If they ended at once, all would fall within the 10 seconds for which
+            // the JVM caches the failure, and a node would get ready alone while its peers' records are only late.
+            Self.sleep(topology.connect());
             return new TopologyServer.Tried(endpoint, Optional.empty(), Optional.empty());
         }
         try {
@@ -289,6 +305,53 @@ final class TopologyState {
 
     // ---- how it stands
 
+    /// See [Topologies#problem].
+    Optional<String> problem() {
+        // An outage of DNS or an API does not harm a cluster that has formed.
+        return lookupError()
+                .filter(_ -> cluster.nodes().isEmpty())
+                .map(why -> "cannot find other nodes: " + why)
+                .or(this::unconnected)
+                .map(problem -> "topology " + topology.name() + " " + problem);
+    }
+
+    private Optional<String> unconnected() {
+        List<Endpoint> missing = targets.missing(seat.listens());
+        return missing.isEmpty() || topology.strategy().isScan()
+                ? Optional.empty()
+                : Optional.of(
+                        "has discovered " + named(missing) + ", but cannot connect. " + remedy(missing.getFirst()));
+    }
+
+    private Optional<String> lookupError() {
+        return error.or(this::unresolved);
+    }
+
+    private Optional<String> unresolved() {
+        if (!targets.noNameResolves() || topology.strategy().isScan()) {
+            return Optional.empty();
+        }
+        return Optional.of("no name resolves: " + named(answer)
+                + (isFixedList()
+                        ? ". Correct the names, or start those hosts"
+                        : ". Check DNS. In Kubernetes, check the headless service, and set CLUSTER_DOMAIN"
+                                + " unless it is cluster.local"));
+    }
+
+    /// A list also names hosts that do not exist yet, so a first node may be unable to resolve any. Other strategies
+    /// report hosts that exist, and names without addresses are no answer.
+    private boolean isFixedList() {
+        return topology.strategy() instanceof StaticHosts || topology.strategy() instanceof HostsFile;
+    }
+
+    private static String named(List<Endpoint> endpoints) {
+        int others = endpoints.size() - NAMED_ENDPOINTS_MAX;
+        return endpoints.stream()
+                .limit(NAMED_ENDPOINTS_MAX)
+                .map(Endpoint::toString)
+                .collect(Collectors.joining(", ", "", others > 0 ? " and " + others + " more" : ""));
+    }
+
     TopologyStatus status() {
         long now = host.clock().nanos();
         List<TopologyStatus.Target> all = targets.known().entrySet().stream()
@@ -300,8 +363,8 @@ final class TopologyState {
                 topology.name(),
                 topology.strategy().name(),
                 answer,
-                answered,
-                error,
+                answered.filter(_ -> isFixedList() || unresolved().isEmpty()),
+                lookupError(),
                 looking ? Duration.ZERO : left(dueNanos, now),
                 all,
                 total);

@@ -12,8 +12,9 @@ import java.util.TreeMap;
 /// The status of a topology.
 ///
 /// @param answer the result of the last successful lookup, however old
-/// @param answered when that was, by this node's clock
-/// @param error why the last lookup failed; empty if it succeeded
+/// @param answered when that was, by this node's clock. Empty while none of its names resolves, unless they
+///     come from [StaticHosts] or a [HostsFile]
+/// @param error why the last lookup failed, or that none of its names resolves; empty if it succeeded
 /// @param next until the next lookup; zero while one runs
 /// @param refused how much network input the strategy has ignored since the topology started, by kind; see
 ///     [Gossip]

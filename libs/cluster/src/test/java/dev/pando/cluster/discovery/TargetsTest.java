@@ -214,4 +214,55 @@ final class TargetsTest {
             }
         }
     }
+
+    private static Run failFiveTimes(Endpoint failing, Endpoint... listed) {
+        Run run = new Run();
+        run.answer(listed);
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThat(run.targets.missing(A)).isEmpty();
+            run.pass(Duration.ofMinutes(1)).looked();
+            run.failed(failing);
+        }
+        return run;
+    }
+
+    @Test
+    void anUnreachableEndpointIsMissingUntilAScaleDownUnlistsIt() {
+        Run run = failFiveTimes(B, A, B);
+        assertThat(run.targets.missing(A)).containsExactly(B);
+
+        run.answer(A);
+        assertThat(run.targets.missing(A)).isEmpty();
+    }
+
+    @Test
+    void aJoinEndsTheBackOffOfAMissingEndpoint() {
+        Run run = failFiveTimes(B, B);
+
+        assertThat(run.on(new Targets.Event.Joined())).containsExactly(new Targets.Effect.Connect(B));
+        run.reached(B, NODE_B);
+        assertThat(run.targets.missing(A)).isEmpty();
+    }
+
+    @Test
+    void theSecondAddressOfADualStackHostIsNotMissing() {
+        Endpoint ipv6 = new Endpoint("fd00::2", 7800);
+
+        assertThat(failFiveTimes(ipv6, B, ipv6).targets.missing(A)).isEmpty();
+        assertThat(failFiveTimes(ipv6, ipv6).targets.missing(A)).containsExactly(ipv6);
+    }
+
+    @Test
+    void oneNameThatResolvesIsEnough() {
+        Run run = new Run();
+        run.answer(A, B);
+        run.on(new Targets.Event.Tried(A, Optional.empty(), Optional.empty()));
+        assertThat(run.targets.noNameResolves()).isFalse();
+        run.on(new Targets.Event.Tried(B, Optional.empty(), Optional.empty()));
+        assertThat(run.targets.noNameResolves()).isTrue();
+
+        run.pass(Duration.ofMinutes(1)).looked();
+        run.failed(B);
+        assertThat(run.targets.noNameResolves()).isFalse();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.pando.observer.http;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.NodeName;
@@ -34,6 +35,18 @@ final class ClusterChecks {
         return present.size() < expected
                 ? Optional.of("only " + present.size() + " of " + expected + " expected nodes are connected")
                 : Optional.empty();
+    }
+
+    /// Empty if the topologies do not run yet, which [JoinedCheck] reports.
+    static Optional<String> discovery(Topologies topologies) {
+        try {
+            return topologies.problem();
+        } catch (ExitException e) {
+            if (e.reason() instanceof ExitReason.NoProcess) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     static Optional<String> majority(DistributedSupervisor supervisor) {

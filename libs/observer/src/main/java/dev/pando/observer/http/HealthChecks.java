@@ -1,6 +1,7 @@
 package dev.pando.observer.http;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.spi.Shutdown;
@@ -98,6 +99,14 @@ public final class HealthChecks implements MeterBinder {
     public HealthChecks members(Cluster cluster, int expected, Collection<NodeName> voters) {
         List<NodeName> named = List.copyOf(voters);
         return check("members", Severity.WARNING, () -> ClusterChecks.members(cluster, expected, named));
+    }
+
+    /// Adds the warning `discovery`, which fails while this node cannot connect to nodes that it has discovered; see
+    /// [Topologies#problem]. It needs no expected number of nodes, and fails on both sides of a partition.
+    ///
+    /// @since 0.5
+    public HealthChecks discovery(Topologies topologies) {
+        return check("discovery", Severity.WARNING, () -> ClusterChecks.discovery(topologies));
     }
 
     /// Adds the checks of a distributed supervisor, whose name stands for `NAME`.

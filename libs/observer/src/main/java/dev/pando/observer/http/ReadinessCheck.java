@@ -35,7 +35,7 @@ public interface ReadinessCheck {
     }
 
     /// Holds once the node has connected to the nodes that its topologies find. It keeps holding if nodes are lost
-    /// later.
+    /// later. Add [HealthChecks#discovery] to be warned of nodes that stay unreachable.
     ///
     /// Each topology needs one successful lookup. Each endpoint in the result must be connected, or must have
     /// failed three connection attempts in a row. So the first nodes of a new cluster become ready, too.
