@@ -406,6 +406,7 @@ public final class Pando implements AutoCloseable {
         private final List<ChildSpec> singletons = new ArrayList<>();
         private String name = "pando";
         private Optional<String> nodeName = Optional.empty();
+        private int expectedNodes = 1;
         private boolean entitiesDeferred;
         private UnaryOperator<ClusterConfig> cluster = UnaryOperator.identity();
         private Optional<Supplier<DataSource>> regionalDatabase = Optional.empty();
@@ -440,6 +441,21 @@ public final class Pando implements AutoCloseable {
         /// default.
         public Builder nodeName(String nodeName) {
             this.nodeName = Optional.of(nodeName);
+            return this;
+        }
+
+        /// How many nodes the cluster should have, this one included; 1 by default. With autoscaling, give the minimum.
+        ///
+        /// While fewer are connected, the health check `members` of `pando-observer` warns. The node still starts, gets
+        /// ready and runs entities.
+        ///
+        /// @since 0.5
+        public Builder expectedNodes(int nodes) {
+            if (nodes < 1) {
+                throw new IllegalArgumentException(
+                        "expectedNodes is " + nodes + ": give 1 or more, since this node counts too");
+            }
+            expectedNodes = nodes;
             return this;
         }
 
@@ -740,6 +756,7 @@ public final class Pando implements AutoCloseable {
                     Stream.concat(types.stream(), jobs.keySet().stream()).toList(),
                     name,
                     nodeName,
+                    expectedNodes,
                     entitiesDeferred,
                     cluster,
                     regionalDatabase,

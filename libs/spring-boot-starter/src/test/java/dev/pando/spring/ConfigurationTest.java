@@ -88,6 +88,7 @@ final class ConfigurationTest {
                 "call-timeout=-1s",
                 "attempts=0",
                 "pool-size=-1",
+                "expected-nodes=0",
                 "events.heartbeat=0s",
                 "shard=8",
                 "packages=dev.pando.shpo",

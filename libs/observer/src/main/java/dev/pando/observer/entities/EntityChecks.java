@@ -28,7 +28,9 @@ final class EntityChecks {
 
     static HealthChecks of(Pando pando) {
         Inspector inspector = pando.runtime().inspector();
-        HealthChecks own = HealthChecks.of(pando.node()).check("database", inspector::databaseProblem);
+        HealthChecks own = HealthChecks.of(pando.node())
+                .check("database", inspector::databaseProblem)
+                .members(pando.cluster(), pando.runtime().settings().expectedNodes(), List.of());
         for (DistributedSupervisor supervisor : inspector.essentialSupervisors()) {
             own = own.supervisor(supervisor);
         }

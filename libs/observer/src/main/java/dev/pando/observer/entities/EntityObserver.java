@@ -17,6 +17,7 @@ import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HttpEndpoint;
 import dev.pando.observer.http.Metrics;
 import dev.pando.observer.http.Tokens;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.net.InetSocketAddress;
 import java.util.function.Function;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /// shuts down. Without [#tokens] the console is read-only, and an address that other machines can reach has only
 /// the probes. There is no TLS.
 ///
-/// For a server or a registry of your own, use [#checks], [#meters] and [#console]. This class needs
+/// For a server or a registry of your own, use [#checks], [#meters], [#monitor] and [#console]. This class needs
 /// `pando-entities`, which `pando-observer` does not bring along.
 public final class EntityObserver implements Function<Pando, Supervisable> {
 
@@ -81,7 +82,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
         health.bindTo(metrics.registry());
         meters(pando).bindTo(metrics.registry());
         new CallMeters(pando.node()).bindTo(metrics.registry());
-        ClusterMonitor monitor = ClusterMonitor.of(pando.cluster(), metrics.registry(), MonitorConfig.of(1));
+        ClusterMonitor monitor = monitor(pando, metrics.registry());
         Console console =
                 console(pando).health(health).meters(metrics.registry()).tokens(tokens);
 
@@ -104,6 +105,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `database` | critical | the database has been unavailable for 2 seconds. It hides the other checks |
     /// | `cluster` | critical | the node has not joined the nodes that the database lists |
     /// | `entities.placement` | critical | the entities do not run, or all nodes are drained |
+    /// | `members` | warning | fewer nodes are connected than [Pando.Builder#expectedNodes] |
     /// | `entities.drained` | info | this node is drained |
     /// | `entities.kinds` | warning | a kind is stored or in use, and a node with shards does not know it |
     /// | `entities.jobs` | warning | jobs wait, and no node knows their class |
@@ -117,7 +119,7 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// | `entities.snapshot` | warning | a session of PostgreSQL has kept a snapshot for 10,000 transactions |
     /// | `entities.hung` | warning | a handler on this node has been running for 10 seconds |
     /// | `entities.overloaded` | warning | an entity on this node refuses requests, and for 30 seconds afterwards |
-    /// | `entities.types` | warning | this node has met a state, request or job that only another build can read |
+    /// | `entities.types` | warning | this node has met a state, request or job that it cannot read |
     /// | `entities.failing` | warning | an entity on this node keeps failing, or has dropped a one-way request |
     /// | `entities.restored` | warning | the database has gone back in time within the last hour |
     /// | `entities.shared-database` | warning | a node with a regional database cannot reach the shared one |
@@ -150,6 +152,17 @@ public final class EntityObserver implements Function<Pando, Supervisable> {
     /// unavailable. Calls go to one registry, the one that was bound last.
     public static MeterBinder meters(Pando pando) {
         return new EntityMeters(pando);
+    }
+
+    /// A monitor that expects [Pando.Builder#expectedNodes], and registers the meters `pando.cluster.*`, which the
+    /// alert rules need. Run it as a child of the node.
+    ///
+    /// @since 0.5
+    public static ClusterMonitor monitor(Pando pando, MeterRegistry registry) {
+        return ClusterMonitor.of(
+                pando.cluster(),
+                registry,
+                MonitorConfig.of(pando.runtime().settings().expectedNodes()));
     }
 
     /// A console that also shows the application, its entities and their dead letters. Run it as a child of the node.

@@ -55,6 +55,7 @@ public final class Builders {
                 .onFailure(onFailure);
         set("name", properties.name(), builder::name);
         set("node-name", properties.nodeName(), builder::nodeName);
+        set("expected-nodes", properties.expectedNodes(), builder::expectedNodes);
         set("region", properties.region(), builder::region);
         set("zone", properties.zone(), builder::zone);
         set("schema", properties.schema(), builder::schema);

@@ -15,6 +15,7 @@ import org.springframework.util.unit.DataSize;
 /// @param name Name of the cluster, under which its entities are stored. A cluster that is renamed starts empty.
 ///     Different applications on one database schema need different names.
 /// @param nodeName Name of this instance in logs and in the console, unique in the cluster. Random by default.
+/// @param expectedNodes How many instances there should be, 1 by default. Health warns while fewer are connected.
 /// @param region Region of this instance. It runs the regional entities of that region.
 /// @param zone Availability zone of this instance.
 /// @param packages Packages to scan for entities, actions and jobs, besides that of the application class.
@@ -43,6 +44,7 @@ public record PandoProperties(
         @DefaultValue("true") boolean enabled,
         @DefaultValue("pando") String name,
         @Nullable String nodeName,
+        @Nullable Integer expectedNodes,
         @Nullable String region,
         @Nullable String zone,
         @DefaultValue List<String> packages,

@@ -31,6 +31,7 @@ public record Settings(
         List<Class<?>> types,
         String name,
         Optional<String> nodeName,
+        int expectedNodes,
         boolean entitiesDeferred,
         UnaryOperator<ClusterConfig> cluster,
         Optional<Supplier<DataSource>> regionalDatabase,

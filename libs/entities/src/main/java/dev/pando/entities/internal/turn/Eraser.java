@@ -64,6 +64,7 @@ record Eraser(FencedTurn turn, WorkingCopy entity) {
         entity.pending().erasure = Optional.of(new Changes.Erasure(outcomeSenders, keys, IdempotentAnswers.ERASED));
         entity.header().omitAnswers(Instant.MAX);
         turn.environment.problems().clear(Problems.Type.FAILING, turn.key);
+        turn.environment.problems().clear(Problems.Type.UNREADABLE, turn.key);
         if (!dropped.isEmpty()) {
             log.warn("the erasure of {} is about to drop {}", turn.key, dropped);
         }

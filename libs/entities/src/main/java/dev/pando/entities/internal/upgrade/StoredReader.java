@@ -153,6 +153,16 @@ public final class StoredReader implements StateReader {
         }
         if (source != Source.STATE) {
             checkUnknownFields(source, entity, value, view);
+        } else if (value.failure().isPresent()) {
+            // The failure's message may quote the state, which readers of the health checks must not see.
+            var _ = environment
+                    .problems()
+                    .report(
+                            Problems.Type.UNREADABLE,
+                            entity.get(),
+                            "has a state that is damaged, or that its constructor or migration refuses. Its calls fail"
+                                    + " with the cause",
+                            STATE_REPORT_LIFETIME);
         }
         return value.decoded().value();
     }

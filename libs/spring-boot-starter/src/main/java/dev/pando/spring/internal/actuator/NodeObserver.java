@@ -6,8 +6,6 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.observer.CallMeters;
-import dev.pando.observer.ClusterMonitor;
-import dev.pando.observer.MonitorConfig;
 import dev.pando.observer.console.Console;
 import dev.pando.observer.entities.EntityObserver;
 import dev.pando.observer.http.HealthChecks;
@@ -67,7 +65,7 @@ final class NodeObserver implements SmartLifecycle {
             checks.bindTo(meters);
             EntityObserver.meters(pando).bindTo(meters);
             new CallMeters(pando.node()).bindTo(meters);
-            children.add(ClusterMonitor.of(pando.cluster(), meters, MonitorConfig.of(1)));
+            children.add(EntityObserver.monitor(pando, meters));
         }
         if (consoleExposed) {
             children.add(console);
