@@ -1,7 +1,13 @@
+# Give each cluster a scrape job of its own, whose name starts with "pando".
 groups:
   # The health checks that /ready, pando status and the console show, too.
   - name: pando-health
     rules:
+      # A node that has shut down gracefully has two minutes to be replaced, so a rolling restart fires no alert.
+      # Raise each 2m in this file if your nodes take longer.
+      - record: pando:restarting
+        expr: sum by (job) (increase(pando_cluster_leaves_total{reason="left"}[2m])) > 0
+
       - alert: PandoDatabaseUnavailable
         expr: pando_health_problem{check=~"ledger|database"} == 1
         for: 3s
@@ -28,25 +34,34 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.node }} is not ready: the check {{ $labels.check }} fails"
-          description: "`pando status` and the console show the reason."
+          description: "`pando status` and the console show the reason, as does /actuator/health in Spring Boot."
 
       - alert: PandoNodeMissing
-        expr: pando_health_problem{check="members"} == 1
+        expr: pando_health_problem{check="members"} == 1 unless on (job) pando:restarting unless on (job, instance) pando_health_problem{check="cluster"} == 1
         for: 3s
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.node }} misses a voter or an expected node"
-          description: "`pando status` names it. Restart it before another one fails."
+          description: "`pando status` and the console list the nodes. Restart it before another one fails."
+
+      - alert: PandoNodesNotConnected
+        expr: pando_health_problem{check="discovery"} == 1 unless on (job) pando:restarting
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.node }} cannot find other nodes, or cannot connect to them"
+          description: "If they run, each side has its own copy of every worker without a quorum. `pando status` shows the addresses and the remedy."
 
       - alert: PandoHealthWarning
-        expr: pando_health_problem{severity="warning", check!~"members|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
+        expr: pando_health_problem{severity="warning", check!~"members|discovery|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
         for: 30s
         labels:
           severity: warning
         annotations:
           summary: "The check {{ $labels.check }} of {{ $labels.node }} fails"
-          description: "`pando status` and the console show the reason."
+          description: "`pando status` and the console show the reason, as does /actuator/health in Spring Boot."
 
       - alert: PandoDonationsPending
         expr: pando_health_problem{check=~"journal|abandoned-journal"} == 1
@@ -58,7 +73,7 @@ groups:
           description: "Its donations are on one disk only, or it takes no more. `pando status` shows the reason. Keep the journal's folder."
 
       - alert: PandoDonationConflicts
-        expr: max(pando_health_problem{check="conflicts"}) == 1
+        expr: max by (job) (pando_health_problem{check="conflicts"}) == 1
         labels:
           severity: warning
         annotations:
@@ -66,7 +81,7 @@ groups:
           description: "They count in no total until the treasurer records or dismisses them on the service's page."
 
       - alert: PandoUndoUnfinished
-        expr: max(pando_health_problem{check="undo"}) == 1
+        expr: max by (job) (pando_health_problem{check="undo"}) == 1
         for: 30m
         labels:
           severity: warning
@@ -83,7 +98,8 @@ groups:
           description: "Undrain it in the console when the maintenance is over."
 
       - alert: PandoNodeSilent
-        expr: up{job="pando"} == 0
+        # At once if the others have lost a node. Otherwise it may be starting or shutting down.
+        expr: up{job=~"pando.*"} == 0 and on (job) increase(pando_cluster_leaves_total{reason="unreachable"}[2m]) > 0 or up{job=~"pando.*"} == 0 and max_over_time(up[2m]) == 0 and up offset 2m
         for: 3s
         labels:
           severity: warning
@@ -92,7 +108,8 @@ groups:
           description: "Its process is dead or frozen, or the network to it is down."
 
       - alert: PandoNoNodeReady
-        expr: absent(pando_ready == 1)
+        # The targets of a cluster may vanish together with its pods.
+        expr: group by (job) (max_over_time(pando_ready[1h])) unless on (job) pando_ready == 1 or on () absent(pando_ready == 1)
         for: 10s
         labels:
           severity: critical
@@ -111,6 +128,14 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests fail"
 
+      - alert: PandoSpringRequestsFail
+        expr: sum by (job) (rate(http_server_requests_seconds_count{job=~"pando.*", uri!~"/actuator.*|/livez|/readyz", status=~"5.."}[1m])) / sum by (job) (rate(http_server_requests_seconds_count{job=~"pando.*", uri!~"/actuator.*|/livez|/readyz"}[1m])) > 0.05
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.job }} fail"
+
       - alert: PandoDonationsSlow
         expr: histogram_quantile(0.99, sum by (le) (rate(pando_http_requests_seconds_bucket{method="POST", route="/donations"}[5m]))) > 1
         for: 5m
@@ -120,7 +145,7 @@ groups:
           summary: "One donation in 100 takes longer than {{ $value | humanizeDuration }}"
 
       - alert: PandoCallsFail
-        expr: sum by (server) (rate(pando_calls_seconds_count{outcome!="ok"}[5m])) / sum by (server) (rate(pando_calls_seconds_count[5m])) > 0.05
+        expr: sum by (job, server) (rate(pando_calls_seconds_count{outcome!="ok"}[5m])) / sum by (job, server) (rate(pando_calls_seconds_count[5m])) > 0.05
         for: 5m
         labels:
           severity: warning
@@ -150,7 +175,7 @@ groups:
           summary: "{{ $value }} writes of {{ $labels.node }} wait for the database of {{ $labels.store }}"
 
       - alert: PandoTimersLate
-        expr: max by (application) (pando_timers_late) > 0
+        expr: max by (job, application) (pando_timers_late) > 0
         for: 1m
         labels:
           severity: warning
@@ -158,7 +183,7 @@ groups:
           summary: "Timers of application '{{ $labels.application }}' are more than 10 seconds late"
 
       - alert: PandoTimersDead
-        expr: max by (application) (pando_timers_dead) > 0
+        expr: max by (job, application) (pando_timers_dead) > 0
         labels:
           severity: warning
         annotations:
@@ -169,7 +194,7 @@ groups:
   - name: pando-entities
     rules:
       - alert: PandoEntitiesLate
-        expr: max by (type) (pando_entities_lateness_seconds{type!="action"} > 60)
+        expr: max by (job, type) (pando_entities_lateness_seconds{type!="action"} > 60)
         labels:
           severity: warning
         annotations:
@@ -177,7 +202,7 @@ groups:
           description: "Its handler fails, a dead letter holds it back, or its node is overloaded. See the log and the console."
 
       - alert: PandoEntitiesDeadLetters
-        expr: max(pando_entities_dead_letters > 0)
+        expr: max by (job) (pando_entities_dead_letters > 0)
         labels:
           severity: warning
         annotations:
@@ -188,7 +213,7 @@ groups:
     rules:
       - alert: PandoJobsExhausted
         # The counter outlasts a restart of the node, and the check covers the time before its first scrape.
-        expr: sum by (class) (increase(pando_jobs_exhausted_total[15m])) > 0 or on () max(pando_health_problem{check="entities.jobs.exhausted"}) == 1
+        expr: sum by (job, class) (increase(pando_jobs_exhausted_total[15m])) > 0 or on (job) max by (job) (pando_health_problem{check="entities.jobs.exhausted"}) == 1
         labels:
           severity: warning
         annotations:
@@ -196,7 +221,7 @@ groups:
           description: "Their outcome is unknown. The console names the entities, and can pause the class while its service is down."
 
       - alert: PandoJobsLate
-        expr: max(pando_health_problem{check="entities.jobs.late"}) == 1
+        expr: max by (job) (pando_health_problem{check="entities.jobs.late"}) == 1
         for: 30s
         labels:
           severity: warning
@@ -205,7 +230,7 @@ groups:
           description: "The console names its class. Check the service that it calls, and the pause, rate and concurrency of the class."
 
       - alert: PandoJobsPaused
-        expr: max(pando_health_problem{check="entities.jobs.paused"}) == 1
+        expr: max by (job) (pando_health_problem{check="entities.jobs.paused"}) == 1
         labels:
           severity: info
         annotations:
@@ -222,7 +247,8 @@ groups:
           summary: "{{ $labels.node }} has lost another node, which did not shut down gracefully"
 
       - alert: PandoTooFewNodes
-        expr: pando_cluster_members < pando_cluster_expected
+        # Restarts excuse a shortage for 15 minutes at most.
+        expr: pando_cluster_members < pando_cluster_expected unless on (job) pando:restarting or max_over_time(pando_cluster_members[15m]) < pando_cluster_expected and pando_cluster_members offset 15m
         for: 1m
         labels:
           severity: critical
@@ -230,12 +256,14 @@ groups:
           summary: "{{ $labels.node }} sees {{ $value }} nodes, which is less than expected"
 
       - alert: PandoSplit
-        expr: max(pando_cluster_members) > min(pando_cluster_members)
+        # The count finds equal halves, and nodes that have never discovered each other.
+        expr: max by (job) (pando_cluster_members) > min by (job) (pando_cluster_members) or count by (job) (pando_cluster_members) > min by (job) (pando_cluster_members)
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "Nodes see clusters of different sizes: the network is cut between some of them"
+          summary: "The nodes of {{ $labels.job }} do not form one cluster"
+          description: "Check the network between them, their discovery, and that they share one database and cluster name."
 
       - alert: PandoNoLeader
         expr: pando_global_leader == 0
