@@ -19,4 +19,5 @@ RUN /opt/java/bin/java -Xmx512m -XX:AOTCacheOutput=/opt/pando/pando.aot -XX:+Unl
 # Any user without rights will do; Kubernetes wants a number to see that it is not root.
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["/opt/java/bin/java", "-XX:AOTCache=/opt/pando/pando.aot", "-Xlog:aot*=off,cds*=off", "-XX:MaxRAMPercentage=70", "-XX:+ExitOnOutOfMemoryError", "-Djdk.serialFilter=!*", "--add-opens=java.base/java.lang=ALL-UNNAMED", "--enable-native-access=ALL-UNNAMED", "@/opt/pando/classpath", "dev.pando.cli.Main"]
+# JAVA_OPTS comes last, so that it overrides the other options. With exec, the JVM receives the signals.
+ENTRYPOINT ["bash", "-fc", "exec /opt/java/bin/java -XX:AOTCache=/opt/pando/pando.aot -Xlog:aot*=off,cds*=off -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError -Djdk.serialFilter=!* -Djdk.virtualThreadScheduler.minRunnable=2 --add-opens=java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED $JAVA_OPTS @/opt/pando/classpath dev.pando.cli.Main \"$@\"", "pando"]

@@ -15,6 +15,8 @@ data:
         config { kubernetes_node_basename = donation, kubernetes_selector = "app=donation-processor" }
       }
 
+      # The number of replicas. Health warns while fewer nodes are connected.
+      expected = 3
       http = "0.0.0.0:8080"
       tokens = /etc/pando/tokens/tokens
       # Add ?sslmode=verify-full when others can read the network between the pods and the database.

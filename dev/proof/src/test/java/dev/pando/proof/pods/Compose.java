@@ -8,10 +8,6 @@ import dev.pando.proof.chaos.testbed.SystemCommand;
 import dev.pando.tools.Poll;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,22 +15,25 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/// What `docker compose up` does with the example, without Docker: containers with their names, files, commands
+/// What `docker compose up` does with an example, without Docker: containers with their names, files, commands
 /// and health checks. Instead of the container of the database there is a [Postgres].
 ///
 /// @param namespaces how the namespaces of the network begin; a number follows
 /// @param folder for all files
-record Compose(String namespaces, Path folder, Image image) implements NetworkProgram {
+/// @param example the folder of `compose.yaml`
+record Compose(String namespaces, Path folder, Path example, Image image) {
 
     static final String DATABASE = "postgres";
 
-    private static final Path EXAMPLE = Path.of("../..", "examples", "compose");
-    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final Duration CHECK = Duration.ofSeconds(30);
-    private static final String DONATION = """
-        {"donor": "Ada Lovelace", "amount": "100.00", "currency": "EUR", "region": "eu-west"}
-        """;
+
+    /// A request to the container at an address.
+    interface Client {
+        Object answerOf(String address) throws IOException, InterruptedException;
+    }
 
     /// A running container.
     ///
@@ -48,8 +47,8 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
     }
 
     /// The file as Docker reads it, with what services have in common merged into each.
-    static JsonNode read() throws IOException {
-        String text = Files.readString(EXAMPLE.resolve("compose.yaml"));
+    static JsonNode read(Path example) throws IOException {
+        String text = Files.readString(example.resolve("compose.yaml"));
         ObjectNode file = new ObjectMapper().valueToTree(new KubernetesSerialization().unmarshal(text, Map.class));
         for (JsonNode service : file.get("services")) {
             JsonNode common = ((ObjectNode) service).remove("<<");
@@ -61,10 +60,9 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
         return file;
     }
 
-    /// Records a donation on each node, under one key.
-    @Override
-    public String run() throws Exception {
-        JsonNode file = read();
+    /// Starts the containers, sends a request to each, and stops them.
+    String run(Client client) throws Exception {
+        JsonNode file = read(example);
         Map<String, JsonNode> services = new LinkedHashMap<>();
         StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n%s %s\n".formatted(Network.address(1), DATABASE));
         for (Map.Entry<String, JsonNode> service : file.get("services").properties()) {
@@ -73,27 +71,23 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
                 hosts.append(Network.address(services.size() + 1) + " " + service.getKey() + "\n");
             }
         }
-        Map<Path, String> files = new LinkedHashMap<>(Map.of(
-                Files.writeString(folder.resolve("hosts"), hosts),
-                "/etc/hosts",
-                Files.writeString(folder.resolve("cookie"), "0123456789abcdef0123456789abcdef"),
-                "/run/secrets/cookie",
-                Files.writeString(folder.resolve("password"), Postgres.PASSWORD),
-                "/run/secrets/password",
-                Files.writeString(folder.resolve("tokens"), Donors.tokens()),
-                "/run/secrets/tokens"));
+        Files.writeString(folder.resolve("hosts"), hosts);
+        Files.writeString(folder.resolve("cookie"), "0123456789abcdef0123456789abcdef");
+        Files.writeString(folder.resolve("password"), Postgres.PASSWORD + "\n");
+        Files.writeString(folder.resolve("tokens"), Donors.tokens());
         List<Container> containers = new ArrayList<>();
-        try (Postgres _ = Postgres.start()) {
+        try (Postgres _ = Postgres.start(
+                file.at("/services/postgres/environment/POSTGRES_USER").asText())) {
             for (Map.Entry<String, JsonNode> service : services.entrySet()) {
-                containers.add(start(service.getKey(), service.getValue(), file, files, containers.size() + 2));
+                containers.add(start(service.getKey(), service.getValue(), file, containers.size() + 2));
             }
             Poll.until(
                     () -> "all nodes are healthy; " + containers,
                     LIMIT,
                     () -> containers.stream().allMatch(Container::isHealthy));
-            List<Integer> answers = new ArrayList<>();
+            List<Object> answers = new ArrayList<>();
             for (Container container : containers) {
-                answers.add(donate(container.pod().address()));
+                answers.add(client.answerOf(container.pod().address()));
             }
             for (Container container : containers) {
                 container.pod().terminate(Duration.ZERO, container.grace());
@@ -104,27 +98,31 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
         }
     }
 
-    private Container start(String name, JsonNode service, JsonNode file, Map<Path, String> given, int number)
-            throws IOException {
-        Map<Path, String> files = new LinkedHashMap<>(given);
-        for (JsonNode config : service.get("configs")) {
+    private Container start(String name, JsonNode service, JsonNode file, int number) throws IOException {
+        Map<Path, String> files = new LinkedHashMap<>(Map.of(folder.resolve("hosts"), "/etc/hosts"));
+        for (JsonNode secret : service.get("secrets")) {
+            String source = secret.path("source").asText(secret.asText());
+            files.put(folder.resolve(source), secret.path("target").asText("/run/secrets/" + source));
+        }
+        for (JsonNode config : service.path("configs")) {
             String source = file.get("configs")
                     .get(config.get("source").asText())
                     .get("file")
                     .asText();
-            files.put(EXAMPLE.resolve(source).toRealPath(), config.get("target").asText());
+            files.put(example.resolve(source).toRealPath(), config.get("target").asText());
         }
-        Map<String, String> environment = Map.of(
+        Map<String, String> environment = new TreeMap<>(Map.of(
                 "HOSTNAME",
-                service.get("hostname").asText(),
+                service.path("hostname").asText(name),
                 "JAVA_TOOL_OPTIONS",
-                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+                "-XX:MaxRAM=768m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+        service.path("environment").forEachEntry((variable, value) -> environment.put(variable, value.asText()));
         List<String> inside = List.of("ip", "netns", "exec", namespaces + number);
         List<String> command = new ArrayList<>(inside);
-        command.addAll(image.container(files, environment, words(service.get("command"))));
+        command.addAll(image.container(files, environment, words(service.path("command"))));
         List<String> healthCheck = new ArrayList<>(inside);
         List<String> test = words(service.get("healthcheck").get("test"));
-        healthCheck.addAll(new Image(image.root(), image.user(), image.workdir(), List.of())
+        healthCheck.addAll(new Image(image.root(), image.hasJdk(), image.user(), image.workdir(), List.of())
                 .container(files, environment, test.subList(1, test.size())));
         Pod pod = new Pod(name, Network.address(number), command, folder.resolve(name + ".log"), () -> {});
         return new Container(
@@ -137,21 +135,5 @@ record Compose(String namespaces, Path folder, Image image) implements NetworkPr
         List<String> words = new ArrayList<>();
         array.forEach(word -> words.add(word.asText()));
         return words;
-    }
-
-    private static int donate(String address) throws IOException, InterruptedException {
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(
-                            HttpRequest.newBuilder(URI.create("http://" + address + ":8080/donations"))
-                                    .version(HttpClient.Version.HTTP_1_1)
-                                    .header("Authorization", "Bearer " + Donors.token(Donors.client(0)))
-                                    .header("Idempotency-Key", "1")
-                                    .header("Content-Type", "application/json")
-                                    .timeout(CHECK)
-                                    .POST(HttpRequest.BodyPublishers.ofString(DONATION))
-                                    .build(),
-                            HttpResponse.BodyHandlers.discarding())
-                    .statusCode();
-        }
     }
 }

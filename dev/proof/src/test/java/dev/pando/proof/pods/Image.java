@@ -24,12 +24,17 @@ import java.util.stream.Stream;
 /// @param root the folder of the last stage
 /// @param user as numbers
 /// @param entrypoint what a container runs before its arguments
-record Image(Path root, String user, String workdir, List<String> entrypoint) {
+/// @param hasJdk whether the last stage is `FROM` a JDK or JRE
+record Image(Path root, boolean hasJdk, String user, String workdir, List<String> entrypoint) {
 
     private static final Path DEBIAN = Path.of(System.getProperty("pando.debian", "/"));
     private static final Path JDK = Path.of(System.getProperty("java.home"));
+
+    /// Debian keeps the certificates of a JDK in `/etc/ssl`.
+    private static final Map<Path, String> JDK_MOUNTS = Map.of(JDK, "/opt/jdk", Path.of("/etc/ssl"), "/etc/ssl");
+
     private static final Duration STEP = Duration.ofMinutes(5);
-    private static final List<String> FOLDERS = List.of("usr", "proc", "dev", "etc", "tmp", "opt/jdk");
+    private static final List<String> FOLDERS = List.of("usr", "proc", "dev", "etc/ssl", "tmp", "opt/jdk");
 
     /// @param dockerfile has only the instructions below
     /// @param context the folder that `COPY` takes files from
@@ -38,6 +43,7 @@ record Image(Path root, String user, String workdir, List<String> entrypoint) {
         Map<String, Path> stages = new LinkedHashMap<>();
         Map<String, String> arguments = new LinkedHashMap<>();
         Path root = folder;
+        boolean hasJdk = false;
         String user = "0:0";
         String workdir = "/";
         List<String> entrypoint = List.of();
@@ -53,6 +59,7 @@ record Image(Path root, String user, String workdir, List<String> entrypoint) {
                     String name = words.length == 4 ? words[3] : "last";
                     root = stage(folder.resolve(name));
                     stages.put(name, root);
+                    hasJdk = words[1].startsWith("eclipse-temurin:25-");
                 }
                 case "ARG" -> {
                     String[] argument = words[1].split("=", 2);
@@ -72,7 +79,7 @@ record Image(Path root, String user, String workdir, List<String> entrypoint) {
                 default -> throw new IllegalArgumentException(dockerfile + ": " + line);
             }
         }
-        return new Image(root, user, workdir, entrypoint);
+        return new Image(root, hasJdk, user, workdir, entrypoint);
     }
 
     private static Path stage(Path root) throws IOException {
@@ -86,10 +93,8 @@ record Image(Path root, String user, String workdir, List<String> entrypoint) {
         return root;
     }
 
-    private static void run(Path root, String command) throws IOException {
-        Files.createDirectories(root.resolve("etc/ssl"));
-        // Where Debian keeps the certificates of a JDK.
-        List<String> words = enter(root, Map.of(JDK, "/opt/jdk", Path.of("/etc/ssl"), "/etc/ssl"));
+    private static void run(Path root, String command) {
+        List<String> words = enter(root, JDK_MOUNTS);
         words.addAll(List.of("chroot", root.toString(), "env", "PATH=/opt/jdk/bin:/usr/bin", "sh", "-ec", command));
         SystemCommand.attempt("", words, STEP).mustSucceed();
     }
@@ -152,8 +157,10 @@ record Image(Path root, String user, String workdir, List<String> entrypoint) {
                 Files.createFile(target);
             }
         }
-        List<String> words = enter(root, mounted);
-        words.addAll(List.of("env", "-i", "PATH=/usr/sbin:/usr/bin"));
+        Map<Path, String> all = new LinkedHashMap<>(hasJdk ? JDK_MOUNTS : Map.of());
+        all.putAll(mounted);
+        List<String> words = enter(root, all);
+        words.addAll(List.of("env", "-i", "PATH=/opt/jdk/bin:/usr/sbin:/usr/bin"));
         environment.forEach((name, value) -> words.add(name + "=" + value));
         words.addAll(List.of("chroot", "--userspec=" + user, root.toString(), "env", "-C", workdir));
         words.addAll(entrypoint);

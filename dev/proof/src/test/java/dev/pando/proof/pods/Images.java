@@ -1,7 +1,10 @@
 package dev.pando.proof.pods;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pando.cli.Main;
 import dev.pando.proof.pods.campaigns.CampaignService;
+import dev.pando.tools.Command;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.jar.Attributes;
@@ -18,14 +22,33 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The images that pods run. Each is made of the jars that the archive for users has.
+/// The images that pods run.
 final class Images {
 
     private static final Path DOCKERFILE = Path.of("../..", "examples", "Dockerfile");
     private static final Path CAMPAIGNS = Path.of("src/test/java/dev/pando/proof/pods/campaigns");
     private static final Path RELEASED = Path.of("..", "compat", "src", "test", "resources", "f25e999", "lib");
 
+    private static final Path AUCTION_BUILD = Path.of("../..", "target", "auction", "example");
+
     private Images() {}
+
+    /// The image of the auction example.
+    static Image auction(Path folder) throws IOException {
+        assertThat(AUCTION_BUILD.resolve("target/auction.jar"))
+                .as("the jar of `.ci/auction --build`")
+                .exists();
+        return Image.build(AuctionPods.EXAMPLE.resolve("Dockerfile"), AUCTION_BUILD, folder);
+    }
+
+    /// The JVM has the options that the manual recommends, and `JAVA_OPTS` overrides those of the image.
+    static void assertJvmOptions(Image image) throws IOException, InterruptedException {
+        String options = "-XX:MaxRAMPercentage=12 -XX:+PrintCommandLineFlags -XshowSettings:properties -version";
+        Command container = Command.of(image.container(Map.of(), Map.of("JAVA_OPTS", options), List.of()));
+
+        assertThat(container.mergeErrors().run().assertSuccess())
+                .contains("MaxRAMPercentage=12", "jdk.serialFilter = !*", "minRunnable = 2");
+    }
 
     /// The image of the example, with the jars that the archive for users has.
     static Image service(Path folder) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/// What Kubernetes does with a StatefulSet and its services, on this machine: pods with their addresses,
+/// What Kubernetes does with a StatefulSet or Deployment, on this machine: pods with their addresses,
 /// environment and files, DNS, the API that lists endpoints, probes, rolling restarts and scaling.
 ///
 /// Runs in the first namespace of a network; each pod takes a new one, and with it a new address.
@@ -50,6 +51,7 @@ final class Kubernetes implements AutoCloseable {
     private final TlsFront front;
     private final Names names;
     private final Path account;
+    private final Path resolvConf;
     private final Volumes volumes;
     private final Map<Integer, Pod> pods = new ConcurrentSkipListMap<>();
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -77,6 +79,10 @@ final class Kubernetes implements AutoCloseable {
                 authority.issue(folder.resolve("api"), "IP:" + own),
                 api.master().getPort());
         this.names = new Names(folder, own);
+        this.resolvConf = Files.writeString(
+                folder.resolve("resolv.conf"),
+                "search " + Names.inNamespace(NAMESPACE) + " svc." + Names.DOMAIN + " " + Names.DOMAIN + "\nnameserver "
+                        + own + "\noptions ndots:5\n");
         this.account = Files.createDirectories(folder.resolve("account"));
         Files.copy(folder.resolve("api").resolve("ca.crt"), account.resolve("ca.crt"));
         Files.writeString(account.resolve("namespace"), NAMESPACE);
@@ -88,6 +94,11 @@ final class Kubernetes implements AutoCloseable {
         release = next;
     }
 
+    /// The DNS configuration of each pod.
+    Path resolvConf() {
+        return resolvConf;
+    }
+
     List<Pod> pods() {
         return List.copyOf(pods.values());
     }
@@ -97,14 +108,13 @@ final class Kubernetes implements AutoCloseable {
         return pods.values().stream().filter(Pod::isReady).toList();
     }
 
-    // ---- What the controller of a StatefulSet does
+    // ---- What the controller does
 
     /// Starts or ends pods, all at once, as `podManagementPolicy: Parallel` says; returns when all are ready.
     void scale(int replicas, Duration limit) throws Exception {
-        List<Integer> surplus =
-                pods.keySet().stream().filter(ordinal -> ordinal >= replicas).toList();
+        List<Integer> surplus = pods.keySet().stream().skip(replicas).toList();
         stop(surplus);
-        for (int ordinal = 0; ordinal < replicas; ordinal++) {
+        for (int ordinal = 0; pods.size() < replicas; ordinal++) {
             if (!pods.containsKey(ordinal)) {
                 start(ordinal);
             }
@@ -116,11 +126,20 @@ final class Kubernetes implements AutoCloseable {
     /// `kubectl rollout restart`: the last pod first, and the next one when that is ready.
     void restart(Duration limit) throws Exception {
         for (int ordinal : List.copyOf(pods.keySet()).reversed()) {
-            stop(List.of(ordinal));
-            start(ordinal);
-            publish();
-            awaitReady(limit);
+            if (manifests.surges()) {
+                add(Collections.max(pods.keySet()) + 1, limit);
+                stop(List.of(ordinal));
+            } else {
+                stop(List.of(ordinal));
+                add(ordinal, limit);
+            }
         }
+    }
+
+    private void add(int ordinal, Duration limit) throws IOException, InterruptedException {
+        start(ordinal);
+        publish();
+        awaitReady(limit);
     }
 
     private void awaitReady(Duration limit) {
@@ -149,7 +168,7 @@ final class Kubernetes implements AutoCloseable {
     private void start(int ordinal) throws IOException {
         int number = ++lastNamespace;
         String address = Network.address(number);
-        String name = manifests.set().getMetadata().getName() + "-" + ordinal;
+        String name = manifests.name() + "-" + ordinal;
         Path own = Files.createDirectories(folder.resolve(name + "-" + number));
         List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespaces + number));
         command.addAll(release.slowly());
@@ -169,12 +188,7 @@ final class Kubernetes implements AutoCloseable {
         files.put(
                 Files.writeString(own.resolve("hosts"), "127.0.0.1 localhost\n" + address + " " + name + "\n"),
                 "/etc/hosts");
-        files.put(
-                Files.writeString(
-                        own.resolve("resolv.conf"),
-                        "search " + Names.inNamespace(NAMESPACE) + " svc." + Names.DOMAIN + " " + Names.DOMAIN
-                                + "\nnameserver " + this.own + "\noptions ndots:5\n"),
-                "/etc/resolv.conf");
+        files.put(resolvConf, "/etc/resolv.conf");
         files.put(account, ACCOUNT);
         files.putAll(volumes.mounted(manifests));
         return files;
@@ -185,10 +199,14 @@ final class Kubernetes implements AutoCloseable {
                 "HOSTNAME", name,
                 "KUBERNETES_SERVICE_HOST", own,
                 "KUBERNETES_SERVICE_PORT", String.valueOf(HTTPS)));
+        Map<String, String> fields = Map.of("status.podIP", address, "metadata.name", name);
         for (EnvVar variable : Objects.requireNonNullElse(manifests.container().getEnv(), List.<EnvVar>of())) {
-            boolean podIp = variable.getValueFrom() != null
-                    && variable.getValueFrom().getFieldRef().getFieldPath().equals("status.podIP");
-            environment.put(variable.getName(), podIp ? address : variable.getValue());
+            environment.put(
+                    variable.getName(),
+                    variable.getValueFrom() == null
+                            ? variable.getValue()
+                            : Objects.requireNonNull(fields.get(
+                                    variable.getValueFrom().getFieldRef().getFieldPath())));
         }
         // No cgroup limits the memory here; and the processors are shared with all other pods.
         Quantity memory = manifests.container().getResources().getLimits().get("memory");

@@ -4,6 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -11,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The manifests of a folder, as `kubectl apply` reads them.
@@ -48,12 +52,45 @@ record Manifests(List<HasMetadata> objects) {
         return objects.stream().filter(type::isInstance).map(type::cast).toList();
     }
 
-    StatefulSet set() {
+    private StatefulSet set() {
         return all(StatefulSet.class).getFirst();
     }
 
+    /// Empty if the pods belong to a StatefulSet.
+    private Optional<DeploymentSpec> deployment() {
+        return all(Deployment.class).stream().findFirst().map(Deployment::getSpec);
+    }
+
+    String name() {
+        return (deployment().isPresent() ? all(Deployment.class).getFirst().getMetadata() : set().getMetadata())
+                .getName();
+    }
+
+    int replicas() {
+        return deployment()
+                .map(DeploymentSpec::getReplicas)
+                .orElseGet(() -> set().getSpec().getReplicas());
+    }
+
+    /// Whether a rolling restart starts a new pod before it stops an old one.
+    boolean surges() {
+        return deployment()
+                .filter(spec -> spec.getStrategy()
+                                .getRollingUpdate()
+                                .getMaxUnavailable()
+                                .getIntVal()
+                        == 0)
+                .isPresent();
+    }
+
+    PodTemplateSpec template() {
+        return deployment()
+                .map(DeploymentSpec::getTemplate)
+                .orElseGet(() -> set().getSpec().getTemplate());
+    }
+
     PodSpec pod() {
-        return set().getSpec().getTemplate().getSpec();
+        return template().getSpec();
     }
 
     Container container() {

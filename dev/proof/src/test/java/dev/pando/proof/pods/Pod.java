@@ -21,6 +21,11 @@ final class Pod {
 
     private static final int LINES = 40;
 
+    /// Spring Boot keeps the JVM's exit code after a signal, so only its log shows a graceful shutdown.
+    private static final int SIGTERM_EXIT = 143;
+
+    private static final String SPRING_SHUTDOWN = "Shutdown completed";
+
     private final String name;
     private final String address;
     private final Process process;
@@ -62,18 +67,24 @@ final class Pod {
     void probe(Container container, ToIntFunction<Probe> ports, Runnable dead) {
         Probe readiness = container.getReadinessProbe();
         ready = readiness == null;
-        if (readiness != null) {
-            Thread.ofVirtual().start(() -> probe(readiness, ports.applyAsInt(readiness), this::ready));
-        }
-        Probe liveness = container.getLivenessProbe();
-        if (liveness != null) {
-            Thread.ofVirtual()
-                    .start(() -> probe(liveness, ports.applyAsInt(liveness), alive -> {
-                        if (!alive) {
-                            dead.run();
-                        }
-                    }));
-        }
+        Thread.ofVirtual().start(() -> {
+            Probe startup = container.getStartupProbe();
+            Outcome restartUnlessAlive = alive -> {
+                if (!alive) {
+                    dead.run();
+                }
+            };
+            if (startup != null) {
+                probe(startup, ports.applyAsInt(startup), true, restartUnlessAlive);
+            }
+            if (readiness != null) {
+                Thread.ofVirtual().start(() -> probe(readiness, ports.applyAsInt(readiness), false, this::ready));
+            }
+            Probe liveness = container.getLivenessProbe();
+            if (liveness != null) {
+                probe(liveness, ports.applyAsInt(liveness), false, restartUnlessAlive);
+            }
+        });
     }
 
     private void ready(boolean now) {
@@ -88,7 +99,7 @@ final class Pod {
     }
 
     /// What the manifest does not say is as in Kubernetes.
-    private void probe(Probe probe, int port, Outcome outcome) {
+    private void probe(Probe probe, int port, boolean once, Outcome outcome) {
         long period = TimeUnit.SECONDS.toNanos(orElse(probe.getPeriodSeconds(), 10));
         int threshold = orElse(probe.getFailureThreshold(), 3);
         Duration timeout = Duration.ofSeconds(orElse(probe.getTimeoutSeconds(), 1));
@@ -103,6 +114,9 @@ final class Pod {
                 failures = success ? 0 : failures + 1;
                 if (success || failures >= threshold) {
                     outcome.is(success);
+                    if (once) {
+                        return;
+                    }
                 }
                 LockSupport.parkNanos(period);
             }
@@ -148,7 +162,7 @@ final class Pod {
             kill();
             throw new IllegalStateException(name + " was killed: it has not ended within " + grace + "; " + end());
         }
-        if (process.exitValue() != 0) {
+        if (process.exitValue() != 0 && !(process.exitValue() == SIGTERM_EXIT && end().contains(SPRING_SHUTDOWN))) {
             throw new IllegalStateException(name + " has ended with " + process.exitValue() + "; " + end());
         }
     }

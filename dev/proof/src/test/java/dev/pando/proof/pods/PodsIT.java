@@ -2,9 +2,7 @@ package dev.pando.proof.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pando.proof.chaos.testbed.Network;
 import dev.pando.tools.TestEffort;
-import dev.pando.tools.Tools;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -39,10 +37,13 @@ final class PodsIT {
 
     @BeforeAll
     static void build() throws IOException {
-        Tools.need(Network.obstacle().map(why -> "the network of the pods " + why));
-        Tools.need(Stage.has("dnsmasq"), "no dnsmasq (Debian: apt-get install dnsmasq-base)");
-        Tools.need(Stage.has("openssl"), "no openssl (Debian: apt-get install openssl)");
+        Stage.needTools();
         image = Images.service(imageFolder);
+    }
+
+    @Test
+    void theImageHonoursJavaOpts() throws Exception {
+        Images.assertJvmOptions(image);
     }
 
     @Test

@@ -9,20 +9,19 @@ import java.nio.file.Files;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 
-/// A PostgreSQL server on port 5432 of this network. Its user `donations` owns the empty database of the same
+/// A PostgreSQL server on port 5432 of this network. Its user owns the empty database of the same
 /// name, and has to show a password.
 record Postgres(PostgresServer server, TemporaryFolder folder) implements AutoCloseable {
 
-    static final String USER = "donations";
     static final String PASSWORD = "only in this network";
 
     private static final int PORT = 5432;
     private static final String WHO_MAY_CONNECT = """
         host all postgres 127.0.0.1/32 trust
-        host donations donations samenet scram-sha-256
+        host sameuser all samenet scram-sha-256
         """;
 
-    static Postgres start() throws IOException, InterruptedException, SQLException {
+    static Postgres start(String user) throws IOException, InterruptedException, SQLException {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         TemporaryFolder folder = TemporaryFolder.create("postgres");
         PostgresServer server = PostgresServer.create(
@@ -31,8 +30,8 @@ record Postgres(PostgresServer server, TemporaryFolder folder) implements AutoCl
         server.start();
         Jdbc.execute(
                 () -> DriverManager.getConnection(server.url(PostgresServer.USER), PostgresServer.USER, ""),
-                "create user " + USER + " password '" + PASSWORD + "'",
-                "create database donations owner " + USER);
+                "create user " + user + " password '" + PASSWORD + "'",
+                "create database " + user + " owner " + user);
         return new Postgres(server, folder);
     }
 

@@ -65,10 +65,10 @@ record Scenario(
     public String run() throws Exception {
         Manifests manifests = Manifests.read(EXAMPLE, without);
         Duration ready = Duration.ofSeconds(limit);
-        int replicas = manifests.set().getSpec().getReplicas();
+        int replicas = manifests.replicas();
         boolean upgrade = images.size() > 1;
         Authority.KeyEncoding keys = upgrade ? Authority.KeyEncoding.PKCS8 : Authority.KeyEncoding.PKCS1;
-        try (Postgres _ = Postgres.start();
+        try (Postgres _ = Postgres.start("donations");
                 Kubernetes kubernetes =
                         new Kubernetes(manifests, folder, namespaces, release(images.getFirst()), keys)) {
             if (!configuration.isEmpty()) {

@@ -25,6 +25,12 @@ final class Stage {
         this.images = List.of(images);
     }
 
+    static void needTools() {
+        Tools.need(Network.obstacle().map(why -> "the network of the pods " + why));
+        Tools.need(has("dnsmasq"), "no dnsmasq (Debian: apt-get install dnsmasq-base)");
+        Tools.need(has("openssl"), "no openssl (Debian: apt-get install openssl)");
+    }
+
     static boolean has(String program) {
         return Tools.find(program).isPresent();
     }

@@ -21,10 +21,16 @@ record Volumes(Map<String, Path> secrets, Map<String, Path> configMaps) {
     static Volumes make(Path folder, Manifests manifests, Authority.KeyEncoding keys) throws IOException {
         Path nodes = Authority.make(folder.resolve("nodes"), keys).issue(folder.resolve("tls"), "DNS:donation-service");
         Map<String, Path> secrets = new TreeMap<>(Map.of(
-                "pando-tls", nodes,
-                "pando-cookie", file(folder.resolve("cookie"), "cookie", "0123456789abcdef0123456789abcdef"),
-                "pando-tokens", file(folder.resolve("tokens"), "tokens", Donors.tokens()),
-                "pando-ledger", file(folder.resolve("ledger"), "password", Postgres.PASSWORD)));
+                "pando-tls",
+                nodes,
+                "auction-database",
+                file(folder.resolve("auction"), "spring.datasource.password", Postgres.PASSWORD),
+                "pando-cookie",
+                file(folder.resolve("cookie"), "cookie", "0123456789abcdef0123456789abcdef"),
+                "pando-tokens",
+                file(folder.resolve("tokens"), "tokens", Donors.tokens()),
+                "pando-ledger",
+                file(folder.resolve("ledger"), "password", Postgres.PASSWORD)));
         Map<String, Path> configMaps = new TreeMap<>();
         for (ConfigMap map : manifests.all(ConfigMap.class)) {
             String name = map.getMetadata().getName();
