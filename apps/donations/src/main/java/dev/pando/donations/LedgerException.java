@@ -18,20 +18,19 @@ public final class LedgerException extends RuntimeException {
     /// and H2's own errors.
     private static final List<String> SET_UP_ERRORS = List.of("0A", "28", "3D", "3F", "42", "90");
 
-    /// SQLState classes: a refused value, a violated constraint, an exceeded limit, and `raise` in a trigger.
-    private static final List<String> ROW_ERRORS = List.of("22", "23", "54", "P0");
-
     private final boolean temporary;
+    private final boolean refusesRow;
 
     /// The database's SQLState, or empty text.
     private final String state;
 
     LedgerException(String message) {
-        this(message, false, "");
+        this(message, false, false, "");
     }
 
-    private LedgerException(String message, boolean temporary, String state) {
+    private LedgerException(String message, boolean temporary, boolean refusesRow, String state) {
         super(message);
+        this.refusesRow = refusesRow;
         this.temporary = temporary;
         this.state = state;
     }
@@ -39,6 +38,7 @@ public final class LedgerException extends RuntimeException {
     LedgerException(String message, Throwable cause) {
         super(message, cause);
         temporary = isTemporary(cause);
+        refusesRow = rootSqlException(cause).filter(SqlErrors::blamesRow).isPresent();
         state = rootSqlException(cause).map(SqlErrors::state).orElse("");
     }
 
@@ -50,7 +50,7 @@ public final class LedgerException extends RuntimeException {
 
     /// Whether the database refuses the content of a row.
     boolean refusesRow() {
-        return ROW_ERRORS.stream().anyMatch(state::startsWith);
+        return refusesRow;
     }
 
     boolean violatesUniqueKey() {
@@ -74,14 +74,13 @@ public final class LedgerException extends RuntimeException {
         return !SqlErrors.blamesRow(e) && !SqlErrors.isConflict(e) && !blamesSetUp;
     }
 
-    /// The messages of data and constraint errors (SQLState classes 22 and 23) quote the row, so only their state
-    /// is told and the exception itself is left out.
+    /// The message of a refusal can quote the row, so the result has only its state, and no cause.
     static LedgerException of(LedgerConfig ledger, String problem, Exception thrown) {
         String what = "ledger " + ledger.place() + " " + problem + ": ";
         Optional<SQLException> sql = rootSqlException(thrown);
         String state = sql.map(SqlErrors::state).orElse("");
-        if (state.startsWith("22") || state.startsWith("23")) {
-            return new LedgerException(what + "SQLState " + state, isTemporary(thrown), state);
+        if (sql.filter(SqlErrors::blamesRow).isPresent()) {
+            return new LedgerException(what + "SQLState " + state, isTemporary(thrown), true, state);
         }
         String detail = String.valueOf(sql.isPresent() ? sql.get().getMessage() : thrown.getMessage());
         return new LedgerException(what + detail.lines().findFirst().orElse(""), thrown);

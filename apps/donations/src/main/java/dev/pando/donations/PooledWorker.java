@@ -12,6 +12,7 @@ import dev.pando.core.Step;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.donations.DonationRouter.Routed;
+import dev.pando.donations.internal.RowRefusal;
 import java.util.List;
 import java.util.Optional;
 import org.joda.money.Money;
@@ -59,8 +60,7 @@ record PooledWorker() implements GenServer<PooledWorker.Attempt, Integer> {
 
     private static Optional<Routed> failure(Donation donation, LedgerException e) {
         if (e.refusesRow() && !e.isTemporary() && !e.violatesUniqueKey()) {
-            return Optional.of(
-                    new DonationRouter.Unrouted(donation.id(), ExitReason.Other.of(String.valueOf(e.getMessage()))));
+            return Optional.of(new DonationRouter.Unrouted(donation.id(), RowRefusal.of(e)));
         }
         // The donation's own worker warns if it fails too.
         log.debug("the first attempt at a donation has failed: {}", e.getMessage());

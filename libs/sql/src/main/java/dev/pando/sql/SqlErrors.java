@@ -14,7 +14,8 @@ public final class SqlErrors {
 
     private SqlErrors() {}
 
-    /// Whether the database refuses a value, so that a retry would fail again: SQLState classes 22, 23 and 54.
+    /// Whether the database refuses a value, so that a retry would fail again: SQLState classes 22, 23, 44 and 54,
+    /// a trigger that raises an error, and row-level security.
     public static boolean blamesRow(SQLException error) {
         return Fault.of(error) == Fault.ROW;
     }

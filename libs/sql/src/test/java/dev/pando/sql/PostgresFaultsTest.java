@@ -135,7 +135,7 @@ class PostgresFaultsTest {
     }
 
     @Test
-    void onlyTheClasses22And23And54BlameTheRowAndNoErrorOfOneKeyStopsTheOthers() throws SQLException {
+    void aTriggerBlamesTheRowUnlessItReportsAnOutageAndNoErrorOfOneKeyStopsTheOthers() throws SQLException {
         Sql.execute(other, """
             create function fail() returns trigger language plpgsql as
                 $$ begin raise exception 'trouble' using errcode = new.state_key; end $$;
@@ -143,7 +143,7 @@ class PostgresFaultsTest {
                 when (new.state_key <> 'healthy') execute function fail()
             """);
 
-        for (String state : List.of("22001", "23514", "54000")) {
+        for (String state : List.of("22001", "23514", "54000", "P0001", "45000", "U0001", "42501")) {
             assertThatExceptionOfType(StateStoreException.class)
                     .isThrownBy(() -> write(store, state, 1))
                     .matches(e -> !e.isTemporary(), state);
@@ -151,7 +151,7 @@ class PostgresFaultsTest {
         List<CompletableFuture<Boolean>> waiting = List.of("53100", "57014", "40P01", "55P03").stream()
                 .map(state -> async(() -> write(store, state, 1)))
                 .toList();
-        assertTemporary(() -> store.write("P0001", token(1), change(), SHORT_TIMEOUT));
+        assertTemporary(() -> store.write("XX000", token(1), change(), SHORT_TIMEOUT));
         assertThat(write(store, "healthy", 1)).isTrue();
         Sql.execute(other, "drop trigger fail on durable_state");
 

@@ -12,6 +12,7 @@ import dev.pando.donations.Ledger;
 import dev.pando.donations.Receipt;
 import dev.pando.donations.Submission;
 import dev.pando.donations.Zakat;
+import dev.pando.donations.internal.RowRefusal;
 import dev.pando.donations.journal.Journal;
 import dev.pando.donations.journal.JournalException;
 import io.helidon.webserver.http.ServerRequest;
@@ -103,9 +104,9 @@ final class DonationsApi {
         // The second id is needed only if another client has used the key before.
         for (String id : List.of(sent.key().id(), sent.key().hash())) {
             Donation donation = sent.under(id);
-            Receipt receipt = route(new DonationRouter.Route(donation, sent.source(), within), key);
-            if (receipt.recorded()) {
-                return reply(CREATED, donation, receipt.zakat(), sent.source());
+            Optional<Receipt> receipt = route(new DonationRouter.Route(donation, sent.source(), within), key);
+            if (receipt.isPresent() && receipt.get().recorded()) {
+                return reply(CREATED, donation, receipt.get().zakat(), sent.source());
             }
             Supplier<Optional<Reply>> lookUp = () -> ledger.findDonation(key).map(row -> repeated(sent, row));
             Optional<Reply> repeated = journal.isEmpty()
@@ -113,6 +114,12 @@ final class DonationsApi {
                     : journal.get().tryToRead(lookUp).orElseThrow(Problem::noLedger);
             if (repeated.isPresent()) {
                 return repeated.get();
+            }
+            // After the lookup, because a new trigger also refuses the repetition of a recorded donation.
+            if (receipt.isEmpty()) {
+                throw Problem.of(
+                        Problem.STATE_CONFLICT,
+                        "a constraint or a trigger of the ledger refuses this donation, and it was not recorded");
             }
         }
         throw unknownOutcome(key.id(), "it is not in the ledger any more");
@@ -143,7 +150,8 @@ final class DonationsApi {
                         + " donation a key of its own");
     }
 
-    private Receipt route(DonationRouter.Route route, ClientKey key) {
+    /// Empty if the ledger refuses the row.
+    private Optional<Receipt> route(DonationRouter.Route route, ClientKey key) {
         if (node.whereis(DonationRouter.NAME).isEmpty()) {
             throw Problem.later(
                     Problem.UNAVAILABLE,
@@ -160,7 +168,12 @@ final class DonationsApi {
             return switch (node.call(DonationRouter.NAME, keyed, route.within().plus(GRACE_PERIOD))) {
                 case Receipt receipt -> {
                     isDoubtful = false;
-                    yield receipt;
+                    yield Optional.of(receipt);
+                }
+                case DonationRouter.Unrouted(String id, var reason)
+                when RowRefusal.is(reason) -> {
+                    log.warn("donation {} is refused: {}", id, reason.describe());
+                    yield Optional.empty();
                 }
                 case DonationRouter.Unrouted(String id, var reason) -> throw unknownOutcome(id, reason.describe());
             };

@@ -2,6 +2,7 @@ package dev.pando.sql.internal.jdbc;
 
 import dev.pando.sql.SqlErrors;
 import java.sql.SQLException;
+import java.util.List;
 
 /// The kind of error that has ended a transaction.
 public enum Fault {
@@ -12,11 +13,17 @@ public enum Fault {
     /// Anything else: drop the connection, wait, and retry. The outcome of a commit is unknown.
     UNAVAILABLE;
 
-    /// Only data exceptions (class 22), constraint violations (23) and exceeded limits (54) blame the row. No SQLState
-    /// has different meanings in two databases.
+    /// A data exception, a violated constraint or check option, an exceeded limit, and an error of PL/pgSQL.
+    private static final List<String> ROW_CLASSES = List.of("22", "23", "44", "54", "P0");
+
+    /// Whoever raises one of these means the connection, the transaction or the server. `PN` is Pando's own.
+    private static final List<String> SERVER_CLASSES = List.of("08", "25", "40", "53", "55", "57", "58", "XX", "PN");
+
+    /// No SQLState has different meanings in two databases.
     public static Fault of(SQLException error) {
         String state = SqlErrors.state(error);
-        if (state.startsWith("22") || state.startsWith("23") || state.startsWith("54")) {
+        if (ROW_CLASSES.stream().anyMatch(state::startsWith)
+                || (SERVER_CLASSES.stream().noneMatch(state::startsWith) && isRefusalByRule(error))) {
             return ROW;
         }
         return switch (state) {
@@ -24,5 +31,11 @@ public enum Fault {
             case "40001", "40P01", "55P03", "HYT00", "90131" -> CONFLICT;
             default -> UNAVAILABLE;
         };
+    }
+
+    /// Loads PostgreSQL's driver only for its own errors.
+    private static boolean isRefusalByRule(SQLException error) {
+        return error.getClass().getName().equals("org.postgresql.util.PSQLException")
+                && PostgresDriver.isRefusalByRule(error);
     }
 }

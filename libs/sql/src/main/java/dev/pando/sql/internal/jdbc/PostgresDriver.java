@@ -6,8 +6,11 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 
 /// The features of PostgreSQL's driver for which JDBC has no methods.
 ///
@@ -29,6 +32,15 @@ record PostgresDriver(PGConnection driver, int prepareThreshold) {
             // The application uses another driver.
             return Optional.empty();
         }
+    }
+
+    /// Whether the error comes from `raise`, which can give it any SQLState, or from row-level security, whose
+    /// SQLState is also that of a missing privilege.
+    static boolean isRefusalByRule(SQLException error) {
+        ServerErrorMessage message = error instanceof PSQLException own ? own.getServerErrorMessage() : null;
+        return message != null
+                && Stream.of("exec_stmt_raise", "ExecWithCheckOptions")
+                        .anyMatch(routine -> routine.equals(message.getRoutine()));
     }
 
     /// Turns off named statements and automatic savepoints.
