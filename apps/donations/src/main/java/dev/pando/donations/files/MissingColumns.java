@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Asks for the columns that a file lacks, and suggests others by their names and their first cells.
+/// If columns compete for a role with equal evidence, it suggests none.
 final class MissingColumns {
 
     private static final int CHOICES_MAX = 8;
@@ -32,7 +33,7 @@ final class MissingColumns {
         String file = plan.file().name();
         String text = "no column '" + missing.name() + "'";
         return switch (missing.option()) {
-            case "donor" -> Question.of(file, "donor", text, donors(shape), true);
+            case "donor" -> donor(shape, file, text);
             case "amount" -> amount(shape, file, text);
             case String option
             when option.equals("region-column") && !plan.given().has(option) ->
@@ -44,7 +45,7 @@ final class MissingColumns {
         };
     }
 
-    private static List<Answer> donors(Shape shape) {
+    private static Question donor(Shape shape, String file, String text) {
         Header header = shape.header();
         List<Answer> answers = new ArrayList<>();
         List<Integer> first = header.among(Vocabulary.FIRST_NAME);
@@ -53,23 +54,48 @@ final class MissingColumns {
             List<String> columns = header.references(List.of(first.getFirst(), last.getFirst()));
             answers.add(Answer.of("first and last name", "donor", columns));
         }
-        Stream<Integer> places = Stream.of(
+        List<List<Integer>> byEvidence = Stream.of(
                         named(shape, Vocabulary.DONOR, MissingColumns::isName),
                         named(shape, Vocabulary.DONOR_ELSE, MissingColumns::isName)
-                                .filter(place -> !isSparse(shape, place)),
-                        header.among(Vocabulary.DONOR).stream(),
-                        mostly(shape, cell -> isName(cell) && cell.strip().contains(" ")),
-                        mostly(shape, MissingColumns::isName))
-                .flatMap(some -> some)
-                .filter(place ->
-                        !Vocabulary.TYPE.has(header.name(place)) && !Vocabulary.STATUS.has(header.name(place)));
-        answers.addAll(answers(shape, "donor", places));
-        return answers;
+                                .filter(place -> !namesOwner(shape, place)),
+                        Stream.of(
+                                        header.among(Vocabulary.DONOR).stream(),
+                                        mostly(
+                                                shape,
+                                                cell -> isName(cell)
+                                                        && cell.strip().contains(" ")),
+                                        mostly(shape, MissingColumns::isName))
+                                .flatMap(some -> some))
+                .map(some -> some.filter(place ->
+                                !Vocabulary.TYPE.has(header.name(place)) && !Vocabulary.STATUS.has(header.name(place)))
+                        .toList())
+                .toList();
+        boolean isEvident =
+                answers.isEmpty() ? agree(shape, strongest(byEvidence)) : agree(shape, first) && agree(shape, last);
+        answers.addAll(answers(shape, "donor", byEvidence.stream().flatMap(List::stream)));
+        return Question.of(file, "donor", text, answers, isEvident);
+    }
+
+    private static List<Integer> strongest(List<List<Integer>> byEvidence) {
+        return byEvidence.stream()
+                .filter(places -> !places.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+    }
+
+    /// Whether it makes no difference in the first rows which of these columns is read.
+    static boolean agree(Shape shape, List<Integer> places) {
+        return places.size() < 2
+                || shape.sample().stream()
+                        .allMatch(
+                                row -> places.stream().map(row::cell).distinct().count() <= 1);
     }
 
     /// A statement may name the account's owner once, in a column of its own.
-    private static boolean isSparse(Shape shape, int place) {
-        return shape.cells(place).size() * 4 < shape.sample().size();
+    private static boolean namesOwner(Shape shape, int place) {
+        List<String> cells = shape.cells(place);
+        return cells.size() * 4 < shape.sample().size()
+                && cells.stream().distinct().count() == 1;
     }
 
     private static boolean isName(String cell) {
@@ -88,48 +114,76 @@ final class MissingColumns {
                 .toList();
         Stream<Integer> credits = header.among(Vocabulary.CREDIT_COLUMN).stream()
                 .filter(place -> !debits.isEmpty() && !shape.mostly(place, cell -> !AmountColumn.isAmount(cell)));
-        List<Integer> places = Stream.concat(credits, amounts(shape))
-                .filter(place -> !debits.contains(place))
+        List<List<Integer>> byEvidence = Stream.concat(Stream.of(credits), amounts(shape))
+                .map(some -> some.filter(place -> !debits.contains(place)).toList())
                 .toList();
+        List<Integer> places = byEvidence.stream().flatMap(List::stream).toList();
         List<Answer> choices = answers(shape, "amount", places.stream());
         String first = places.isEmpty() ? "" : header.name(places.getFirst());
         boolean isOnlyOne = choices.size() == 1 && debits.isEmpty() && !Vocabulary.BANK_COLUMN.has(first);
         boolean isNamed = Vocabulary.CREDIT_COLUMN.has(first)
                 || Vocabulary.AMOUNT.has(first)
                 || (debits.isEmpty() && Vocabulary.AMOUNT_ELSE.has(first));
-        return Question.of(file, "amount", text, choices, isNamed || isOnlyOne);
+        List<Integer> rivals = strongest(byEvidence).stream()
+                .filter(place -> place.equals(places.getFirst()) || mayBePayment(shape, place))
+                .toList();
+        return Question.of(file, "amount", text, choices, (isNamed || isOnlyOne) && agree(shape, rivals));
     }
 
-    private static Stream<Integer> amounts(Shape shape) {
+    private static boolean mayBePayment(Shape shape, int place) {
+        String name = shape.header().name(place);
+        return shape.cells(place).stream().anyMatch(AmountColumn::isNonZero)
+                && !Vocabulary.REFUNDED.has(name)
+                && !Vocabulary.DEDUCTION.has(name);
+    }
+
+    /// In descending order of evidence.
+    private static Stream<Stream<Integer>> amounts(Shape shape) {
         Predicate<String> isAmount = cell -> AmountColumn.isAmount(cell) && !TimeColumn.isTime(cell);
         Predicate<String> hasMarks = cell -> !cell.strip().matches("[0-9]+");
         return Stream.of(
-                        named(shape, Vocabulary.AMOUNT, isAmount),
-                        named(shape, Vocabulary.AMOUNT_ELSE, isAmount),
-                        mostly(shape, isAmount).filter(place -> shape.mostly(place, hasMarks)),
-                        mostly(shape, isAmount))
-                .flatMap(places -> places);
+                named(shape, Vocabulary.AMOUNT, isAmount),
+                named(shape, Vocabulary.AMOUNT_ELSE, isAmount),
+                mostly(shape, isAmount).filter(place -> shape.mostly(place, hasMarks)),
+                mostly(shape, isAmount));
     }
 
     /// The columns that may have the currency of the amounts.
-    static Stream<Integer> currencies(Shape shape) {
+    static List<Integer> currencies(Shape shape) {
         Predicate<String> isCurrency = cell -> CurrencyMarks.find(cell).isPresent();
-        return Stream.concat(
+        return strongest(Stream.of(
                         named(shape, Vocabulary.CURRENCY, isCurrency),
                         mostly(shape, isCurrency.and(cell -> cell.strip().matches("[A-Z]{3}"))))
-                .filter(place -> !Vocabulary.OTHER_CURRENCY.has(shape.header().name(place)));
+                .map(some -> some.filter(place ->
+                                !Vocabulary.OTHER_CURRENCY.has(shape.header().name(place)))
+                        .toList())
+                .toList());
     }
 
     /// The first column with the dates of the gifts, and the one with their time of day; none if there are no dates.
     static List<Integer> times(Shape shape) {
+        return dates(shape).stream()
+                .findFirst()
+                .map(date -> withTimeOfDay(shape, date))
+                .orElse(List.of());
+    }
+
+    /// The columns that compete for the dates of the gifts. A bank's value date does not compete.
+    static List<Integer> dates(Shape shape) {
         Header header = shape.header();
         Predicate<String> isDate = cell -> TimeColumn.isTime(cell) && !AmountColumn.isAmount(cell);
-        return Stream.concat(shape.timeColumns().stream(), mostly(shape, isDate))
-                .filter(place ->
-                        !Vocabulary.REFUNDED.has(header.name(place)) && !Vocabulary.OTHER_TIME.has(header.name(place)))
-                .limit(1)
-                .flatMap(date -> Stream.concat(Stream.of(date), timeOfDay(shape, date)))
+        List<Integer> dates = strongest(Stream.of(shape.timeColumns().stream(), mostly(shape, isDate))
+                .map(some -> some.filter(place -> !Vocabulary.REFUNDED.has(header.name(place))
+                                && !Vocabulary.OTHER_TIME.has(header.name(place)))
+                        .toList())
+                .toList());
+        return dates.stream()
+                .filter(place -> place.equals(dates.getFirst()) || !Vocabulary.BANK_COLUMN.has(header.name(place)))
                 .toList();
+    }
+
+    static List<Integer> withTimeOfDay(Shape shape, int date) {
+        return Stream.concat(Stream.of(date), timeOfDay(shape, date)).toList();
     }
 
     private static Stream<Integer> timeOfDay(Shape shape, int date) {

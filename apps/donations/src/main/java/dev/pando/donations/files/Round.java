@@ -70,11 +70,19 @@ final class Round {
         if (places.isEmpty() || plan.ignores(places.getFirst())) {
             return Optional.empty();
         }
-        List<String> columns = plan.header().references(places);
-        String name = plan.header().name(places.getFirst());
-        var read = Answer.of("the column " + name, "time-column", columns);
-        List<Answer> choices = List.of(read, Answer.of("record no dates", "ignore", columns.getFirst()));
-        return Optional.of(Question.of(plan.file().name(), "time-column", read.label() + " has dates", choices, true));
+        Header header = plan.header();
+        List<Integer> rivals = MissingColumns.dates(plan.shape());
+        List<Answer> choices = new ArrayList<>();
+        for (int date : rivals) {
+            choices.add(Answer.of(
+                    "the column " + header.name(date),
+                    "time-column",
+                    header.references(MissingColumns.withTimeOfDay(plan.shape(), date))));
+        }
+        choices.add(Answer.of("record no dates", "ignore", header.reference(places.getFirst())));
+        boolean isEvident = MissingColumns.agree(plan.shape(), rivals);
+        String text = isEvident ? choices.getFirst().label() + " has dates" : "several columns have dates";
+        return Optional.of(Question.of(plan.file().name(), "time-column", text, choices, isEvident));
     }
 
     private static Question choose(Plan plan, Doubled doubled, long line) {

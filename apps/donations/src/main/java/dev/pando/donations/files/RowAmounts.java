@@ -106,11 +106,13 @@ final class RowAmounts {
     }
 
     private Doubt doubt(String mark) {
-        Stream<Integer> places = MissingColumns.currencies(plan.shape())
-                .filter(_ -> plan.columns().all("currency-column").isEmpty());
-        List<Answer> choices = new ArrayList<>(MissingColumns.answers(plan.shape(), "currency-column", places));
+        List<Integer> places =
+                plan.columns().all("currency-column").isEmpty() ? MissingColumns.currencies(plan.shape()) : List.of();
+        List<Answer> choices =
+                new ArrayList<>(MissingColumns.answers(plan.shape(), "currency-column", places.stream()));
         boolean isEvident = !choices.isEmpty()
-                || headingMarks().anyMatch(word -> CurrencyMarks.named(word).isPresent());
+                ? MissingColumns.agree(plan.shape(), places)
+                : headingMarks().anyMatch(word -> CurrencyMarks.named(word).isPresent());
         Stream.concat(headingMarks(), Stream.of(mark))
                 .flatMap(word -> CurrencyMarks.meanings(word).stream())
                 .distinct()

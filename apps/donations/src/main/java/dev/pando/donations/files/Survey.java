@@ -45,6 +45,8 @@ final class Survey {
     private final List<MixedColumn> categories = new ArrayList<>();
     private final List<Payouts> payouts = new ArrayList<>();
     private final List<RefundWords> refundWords = new ArrayList<>();
+    private final List<SplitTotals> splits = new ArrayList<>();
+    private final boolean isForeign;
 
     /// An unread column whose name suggests that an option should read it.
     private record Candidate(String option, int place) {}
@@ -66,6 +68,9 @@ final class Survey {
         file = plan.file().name();
         amounts = new RowAmounts(plan);
         filter = plan.filter();
+        isForeign = plan.layout().isEmpty()
+                && !header.names().isEmpty()
+                && header.names().stream().noneMatch(Vocabulary::isHeading);
         // A layout knows the columns of its files.
         plan.shape()
                 .places()
@@ -83,6 +88,9 @@ final class Survey {
             return;
         } else {
             categories.add(new MixedColumn(header, place));
+            if (isForeign) {
+                splits.add(new SplitTotals(header, place));
+            }
             readers(header.name(place))
                     .filter(option -> option.equals("amount") || !plan.options().has(option))
                     .forEach(option -> candidates.put(new Candidate(option, place), false));
@@ -108,6 +116,9 @@ final class Survey {
     private void see(FileItem item) {
         long rows = accounts.rows();
         accounts.add(item);
+        if (item instanceof Donated donated) {
+            splits.forEach(column -> column.see(donated));
+        }
         boolean counts = item instanceof Donated || item instanceof Refunded;
         if (counts && first.size() < FIRST_MAX) {
             first.add(item);
@@ -274,13 +285,15 @@ final class Survey {
         var read = Answer.of(words.getLast(), option, columns);
         var ignore = Answer.of("ignore the column", "ignore", columns.getLast());
         boolean isRead = !option.equals("amount") || isAdditional(name);
+        // An amount in another currency is the same money again.
+        boolean competes = !isRead && !Vocabulary.CURRENCY.has(name);
         // If refunds have rows of their own, a column may have the same ones again.
-        boolean isEvident = !(hasRefundRows && option.startsWith("refund"));
+        boolean isEvident = !competes && !(hasRefundRows && option.startsWith("refund"));
         String text = "the column " + name + " " + words.getFirst();
         return Question.of(file, option, text, isRead ? List.of(read, ignore) : List.of(ignore, read), isEvident);
     }
 
-    /// A column with a general name is more often the same money again, converted or in part.
+    /// A column with a general name competes with the amount: either may be what was paid.
     private static boolean isAdditional(String name) {
         return !Vocabulary.AMOUNT_ELSE.has(name) || PlainText.folded(name).contains("match");
     }
@@ -315,6 +328,11 @@ final class Survey {
             long line = header.line() + (header.names().isEmpty() ? 1 : 0);
             notes.add("the table begins on line " + line + "; the lines above are not read");
         }
+        if (isForeign) {
+            notes.add("Pando knows none of the header's words, so expenses and failed payments may count as donations;"
+                    + " to leave rows out, set the option where");
+        }
+        splits.forEach(column -> column.note().ifPresent(notes::add));
         notes.addAll(findings.notes());
         fees.values().removeIf(Money::isZero);
         if (!fees.isEmpty()) {

@@ -1,8 +1,10 @@
 package dev.pando.donations.files;
 
+import java.util.stream.Stream;
 /// The words by which columns and their values are recognised in files without a layout.
 ///
 /// A match leads to a question, to a suggested answer or to a note, so a missing or wrong word costs little.
+
 enum Vocabulary {
     DONOR("""
         donor|donor name|name|full name|payer|payer name|supporter|supporter name|contributor|contributor name|\
@@ -32,6 +34,8 @@ enum Vocabulary {
         *original*|*ursprüng*|*shipping*|*insurance*|*total*|*to date*|*ytd*|*aggregate*|* id|* no|*number*|*count|\
         *date*|*year*|*captured*|*debit*|*payout*|*goal*|*pledge*|*deductible*|*ref|*reference*\
         """),
+    /// Among the derived amounts, these are never the whole payment.
+    DEDUCTION("*fee*|net*|* net|* net *|*(net)|*netto*|*tax*|*shipping*"),
     REFUNDED("*refund*|*erstatt*|*rembours*|*reembols*|*rimbors*|*terugbetaal*|*chargeback*|*rückzahl*"),
     CENTS("*cents*|* cent|*(cent)|*minor*|*pence*|*paise*|*centavos*|*centimes*|*kobo*|*halala*"),
     DEBIT_COLUMN("""
@@ -134,6 +138,27 @@ enum Vocabulary {
 
     Vocabulary(String words) {
         this.words = Rule.of(name() + "=" + words);
+    }
+
+    /// Whether a column's name says what its cells mean. An `id` says nothing about the file's language.
+    static boolean isHeading(String name) {
+        return Stream.of(
+                        DONOR,
+                        DONOR_ELSE,
+                        FIRST_NAME,
+                        LAST_NAME,
+                        AMOUNT,
+                        AMOUNT_ELSE,
+                        REFUNDED,
+                        DEBIT_COLUMN,
+                        CREDIT_COLUMN,
+                        DIRECTION,
+                        CURRENCY,
+                        TIME,
+                        STATUS,
+                        TYPE,
+                        CATEGORY)
+                .anyMatch(words -> words.has(name));
     }
 
     /// Whether a cell is one of the words, in any case, and also with underscores for spaces.
