@@ -1,5 +1,7 @@
 package dev.pando.proof.database;
 
+import static dev.pando.tools.CondaForge.NEWEST_POSTGRES;
+import static dev.pando.tools.CondaForge.OLDEST_POSTGRES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -14,6 +16,7 @@ import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.sql.SqlSchema;
 import dev.pando.testkit.FreePorts;
+import dev.pando.tools.CondaForge;
 import dev.pando.tools.Poll;
 import dev.pando.tools.Tools;
 import java.lang.reflect.Proxy;
@@ -46,9 +49,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Isolated("it changes the default locale")
 @Timeout(300)
 final class DatabaseSetUpsIT {
-
-    private static final int OLDEST_POSTGRES = 14;
-    private static final int NEWEST_POSTGRES = 18;
 
     /// More than one page of any query, and than any fetch size below.
     private static final int MESSAGES = 150;

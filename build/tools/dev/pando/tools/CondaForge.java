@@ -1,23 +1,26 @@
-package dev.pando.proof.database;
+package dev.pando.tools;
 
-import dev.pando.postgres.PostgresServer;
-import dev.pando.tools.Command;
-import dev.pando.tools.Tools;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
 /// Installs other versions of PostgreSQL than the machine's into `target`.
-final class CondaForge {
+public final class CondaForge {
+
+    /// The range of major versions that the manual promises.
+    public static final int OLDEST_POSTGRES = 14;
+
+    public static final int NEWEST_POSTGRES = 18;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private CondaForge() {}
 
     /// The folder with the programs of a major version.
-    static Path postgres(int version) throws IOException, InterruptedException {
+    public static Path postgres(int version) throws IOException, InterruptedException {
         Path prefix = Path.of("target", "postgresql-" + version).toAbsolutePath();
-        if (!PostgresServer.hasPrograms(prefix.resolve("bin"))) {
+        if (!Files.isExecutable(prefix.resolve("bin/postgres"))) {
             install("postgresql=" + version, prefix);
         }
         return prefix.resolve("bin");
