@@ -269,6 +269,13 @@ public final class Rules {
                 && user.matches("dev\\.pando\\.(entities\\.internal|donations)")) {
             return true;
         }
+        // `pando entities` reads their stored formats.
+        if (user.equals("dev.pando.cli.entities")
+                && internal.getName()
+                        .matches("dev\\.pando\\.(sql\\.internal\\.(transfer\\..*|entities\\.Item.*|jdbc\\.SqlFailures)"
+                                + "|entities\\.internal\\.base\\..*)")) {
+            return true;
+        }
         // The starter joins Spring's transactions to those of entities.
         if (user.equals("dev.pando.spring.internal.transaction")
                 && internal.getName()

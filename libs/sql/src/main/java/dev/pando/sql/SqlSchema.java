@@ -21,18 +21,18 @@ public final class SqlSchema {
 
     private final List<Scripts> groups;
 
-    private SqlSchema(Scripts... groups) {
-        this.groups = List.of(groups);
+    private SqlSchema(List<Scripts> groups) {
+        this.groups = groups;
     }
 
     /// The tables of entities, of a [DatabaseCluster] and of a [SqlLeaseStore]. Their names begin with `pando_`.
     public static SqlSchema entities() {
-        return new SqlSchema(Scripts.NODES, Scripts.ENTITIES, Scripts.LEASES);
+        return new SqlSchema(Scripts.OF_ENTITY_NODES);
     }
 
     /// The tables of a [SqlStateStore] and of [DurableTimers]. Their names begin with `durable_`.
     public static SqlSchema durableServers() {
-        return new SqlSchema(Scripts.DURABLE);
+        return new SqlSchema(List.of(Scripts.DURABLE));
     }
 
     /// The statements that create the tables, or bring those of an earlier release up to date.

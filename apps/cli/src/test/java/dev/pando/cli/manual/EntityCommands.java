@@ -7,9 +7,14 @@ import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.core.Step;
 import dev.pando.postgres.PostgresServer;
+import dev.pando.tools.Command;
 import dev.pando.tools.Jdbc;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.postgresql.ds.PGSimpleDataSource;
 
-/// Checks the commands of `docs/operate/entities.md` with a node that runs in this JVM.
+/// Checks the commands of `docs/operate/entities.md` and `moving-data.md` with real nodes.
 final class EntityCommands {
 
     record Account(String id) implements Entity<Account.Deposit, Long> {
@@ -28,6 +33,7 @@ final class EntityCommands {
 
     private static final Account ADA = new Account("ada");
     private static final long BACKED_UP_CENTS = 500;
+    private static final Path RELEASE_04 = PrintedCommand.ROOT.resolve("dev/compat/src/test/resources/64e729c3");
 
     private EntityCommands() {}
 
@@ -56,6 +62,40 @@ final class EntityCommands {
     static void restoreSqlite(OperatorShell shell, String command) throws Exception {
         shell.run(command);
         expectBackedUpState(Pando.start(shell.file("restored"), Account.class));
+    }
+
+    /// The folder that a crash of release 0.4 has left, with jobs, messages and a table of the application.
+    static void storeRelease04(OperatorShell shell) throws Exception {
+        Files.createSymbolicLink(shell.file("release"), RELEASE_04);
+        shell.run("cp -R release/jobs data && gunzip data/*.gz");
+        shell.startDatabase();
+        Jdbc.execute(
+                shell.database(PostgresServer.USER, PostgresServer.USER)::getConnection,
+                "create user shop",
+                "create database shop owner shop");
+    }
+
+    static void moveOwnTable(OperatorShell shell, String command) throws Exception {
+        PGSimpleDataSource shop = shell.database("shop", "shop").unwrap(PGSimpleDataSource.class);
+        Jdbc.execute(shop::getConnection, "create table notes (id text)");
+        shell.run(command);
+
+        assertThat(checkJobs(Command.CLASS_PATH, shop.getURL().replaceFirst("\\?.*", "") + "?user=shop")
+                        .assertSuccess())
+                .contains("right");
+        assertThat(checkJobs(
+                                RELEASE_04 + "/lib/*:" + Command.CLASS_PATH,
+                                shell.file("data").toString())
+                        .out())
+                .as("release 0.4 on the source")
+                .contains("have moved to PostgreSQL");
+    }
+
+    private static Command.Result checkJobs(String classPath, String target) throws Exception {
+        return Command.smallJvm(256)
+                .with("-cp", classPath, "--source", "25", RELEASE_04.resolve("StoredJobs.java.txt"), "check", target)
+                .mergeErrors()
+                .run(Duration.ofMinutes(2));
     }
 
     private static void backUp(Pando running, OperatorShell shell, String command) throws Exception {

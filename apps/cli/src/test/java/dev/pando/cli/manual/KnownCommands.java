@@ -53,6 +53,11 @@ final class KnownCommands {
             new Known("pg_restore ", EntityCommands::restore),
             new Known("sqlite3 data/pando.db ", EntityCommands::backUpSqlite),
             new Known("mkdir restored ", EntityCommands::restoreSqlite),
+            prints("./pando entities copy ", "(?s)states: [0-9].*not copied: notes")
+                    .given(EntityCommands::storeRelease04),
+            new Known("sqlite3 -csv ", OperatorShell::run),
+            new Known("psql .*copy notes ", EntityCommands::moveOwnTable),
+            prints("./pando entities export ", "states: [0-9]"),
             // The ledger
             prints("./pando backup .*--ledger ./ledger", "2 donations and 0 refunds backed up")
                     .given(KnownCommands::serviceWithGifts),

@@ -7,6 +7,7 @@ import dev.pando.sql.internal.entities.Key;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// A message on its way to an entity of another shard group. Its bytes are a stored format.
@@ -74,7 +75,7 @@ public record Envelope(String kind, String id, String sender, byte[] payload, St
     }
 
     public static byte[] take(ByteBuffer in) {
-        byte[] field = new byte[in.getInt()];
+        byte[] field = new byte[Objects.checkIndex(in.getInt(), in.remaining() + 1)];
         in.get(field);
         return field;
     }

@@ -2,8 +2,10 @@ package dev.pando.entities.internal.base;
 
 import dev.pando.Inspection;
 import dev.pando.core.internal.CoreAccess;
+import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.WireException;
 import dev.pando.sql.internal.entities.EntitySnapshot;
+import dev.pando.sql.internal.entities.Item;
 import java.util.Optional;
 
 /// Describes stored states and items for people, without their classes.
@@ -13,6 +15,11 @@ public final class StoredValues {
     public static final int CLASS_BYTES_MAX = 2048;
 
     private static final int JSON_CHARS_MAX = 1_000_000;
+
+    static {
+        // That class registers the describer, and an export has no codec.
+        var _ = Codec.builder();
+    }
 
     private StoredValues() {}
 
@@ -26,18 +33,31 @@ public final class StoredValues {
 
     /// Empty if the bytes are damaged or cut off.
     public static Optional<String> json(byte[] stored) {
+        return json(stored, JSON_CHARS_MAX);
+    }
+
+    /// Abbreviates nothing, however large the value is. Empty if the bytes are damaged.
+    public static Optional<String> completeJson(byte[] stored) {
+        return json(stored, Integer.MAX_VALUE);
+    }
+
+    private static Optional<String> json(byte[] stored, int charsMax) {
         try {
-            return Optional.of(CoreAccess.values().json(stored, JSON_CHARS_MAX));
+            return Optional.of(CoreAccess.values().json(stored, charsMax));
         } catch (WireException _) {
             return Optional.empty();
         }
     }
 
     public static Inspection.Type typeOf(EntitySnapshot.Entry entry) {
-        return switch (entry.item().type()) {
+        return typeOf(entry.item(), entry.isJob());
+    }
+
+    public static Inspection.Type typeOf(Item item, boolean isJob) {
+        return switch (item.type()) {
             case MESSAGE -> Inspection.Type.MESSAGE;
             case TIMER -> Inspection.Type.TIMER;
-            case ACTION -> entry.isJob() ? Inspection.Type.JOB : Inspection.Type.ACTION;
+            case ACTION -> isJob ? Inspection.Type.JOB : Inspection.Type.ACTION;
         };
     }
 }

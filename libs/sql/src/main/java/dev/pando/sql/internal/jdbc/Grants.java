@@ -33,7 +33,7 @@ public final class Grants {
         order by wanted.position
         """;
 
-    /// @param type `table` or `function`. The sequence of an identity column needs no privilege
+    /// @param type `table` or `function`. A node also works without privileges on an [IdentitySequence]
     private record Need(String type, String name, String privileges) {
 
         String grant(String prefix, String user) {
@@ -45,7 +45,10 @@ public final class Grants {
 
     /// The statements that grant a user all privileges on a group of tables in the current schema.
     public static List<String> statements(Scripts scripts, String user) {
-        return needs(scripts).stream().map(need -> need.grant("", user)).toList();
+        return Stream.concat(
+                        needs(scripts).stream().map(need -> need.grant("", user)),
+                        IdentitySequence.of(scripts).stream().map(sequence -> sequence.grant(user)))
+                .toList();
     }
 
     /// Checks the privileges of the connection's user.

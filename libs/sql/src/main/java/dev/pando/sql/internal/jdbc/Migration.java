@@ -98,6 +98,9 @@ public record Migration(Scripts scripts) {
         String schema;
         try {
             schema = session.product() == Product.POSTGRES ? chooseSchema(source, connection) : "";
+            if (session.product() == Product.SQLITE && Scripts.OF_ENTITY_NODES.contains(scripts)) {
+                MoveMarker.requireNone(connection);
+            }
         } catch (SQLNonTransientException refusal) {
             // The connection is sound, and dropping it would make the pool log a misleading warning.
             session.rollBack();
@@ -105,6 +108,11 @@ public record Migration(Scripts scripts) {
         }
         if (session.product() == Product.SQLITE && scripts.equals(Scripts.ENTITIES)) {
             SqliteFormat.warnIfUnchecked(connection);
+        }
+        if (session.product() == Product.POSTGRES) {
+            for (IdentitySequence sequence : IdentitySequence.of(scripts)) {
+                sequence.repair(connection, schema);
+            }
         }
         var found = new Found(
                 session.product(),

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The migration scripts of one group of tables. Put a new script into each folder of its group, and name it here.
 ///
@@ -50,6 +51,9 @@ public record Scripts(String root, String group, String history, List<String> na
                     "V2__durable_timer.sql",
                     "V3__timer_queue.sql",
                     "V4__durable_state_prefix.sql"));
+
+    /// The groups that a node of entities uses.
+    public static final List<Scripts> OF_ENTITY_NODES = List.of(NODES, ENTITIES, LEASES);
 
     public static final List<Scripts> ALL = List.of(NODES, ENTITIES, LEASES, DURABLE);
 
@@ -101,8 +105,24 @@ public record Scripts(String root, String group, String history, List<String> na
                 "select 'yes' from %s where \"version\" = '" + version() + "' and \"success\"");
     }
 
+    /// The tables that the scripts create on PostgreSQL. SQLite has some of them.
+    public Stream<String> tables() {
+        return names.stream()
+                .flatMap(name -> CREATED_TABLE.matcher(text(name)).results())
+                .map(found -> found.group(1));
+    }
+
+    /// Whether a later release has migrated the tables.
+    public boolean areOutdated(Connection connection, String schema) throws SQLException {
+        return finds(
+                connection,
+                schema,
+                Sql.identifier(history),
+                "select 'yes' from %s where cast(\"version\" as integer) > " + version());
+    }
+
     /// Whether a table exists.
-    static boolean hasTable(Connection connection, String schema, String name) throws SQLException {
+    public static boolean hasTable(Connection connection, String schema, String name) throws SQLException {
         return finds(connection, schema, name, "select count(*) from %s where false");
     }
 

@@ -55,7 +55,7 @@ public final class SqlFailures {
     }
 
     /// The innermost error of the database behind a failure.
-    static Optional<SQLException> sqlCause(Exception failure) {
+    public static Optional<SQLException> sqlCause(Exception failure) {
         Optional<SQLException> found = Optional.empty();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException error) {

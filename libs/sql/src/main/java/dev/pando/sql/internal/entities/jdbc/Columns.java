@@ -14,7 +14,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// How values are stored in the format "entities 1".
-final class Columns {
+public final class Columns {
 
     private static final int DIGEST_BYTES = 16;
     private static final long MICROS_PER_SECOND = 1_000_000;
@@ -31,7 +31,7 @@ final class Columns {
         return time.dividedBy(ChronoUnit.MICROS.getDuration());
     }
 
-    static Instant instant(long micros) {
+    public static Instant instant(long micros) {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
@@ -43,7 +43,7 @@ final class Columns {
         };
     }
 
-    static Item.Type type(int code) {
+    public static Item.Type type(int code) {
         return switch (code) {
             case 0 -> Item.Type.MESSAGE;
             case 1 -> Item.Type.TIMER;
@@ -77,7 +77,7 @@ final class Columns {
     }
 
     /// An error or a trace, which is stored in UTF-8; empty if there is none.
-    static String text(byte @Nullable [] stored) {
+    public static String text(byte @Nullable [] stored) {
         return stored == null ? "" : new String(stored, UTF_8);
     }
 }
