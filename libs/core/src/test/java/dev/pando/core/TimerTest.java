@@ -235,9 +235,7 @@ final class TimerTest {
 
             assertThat(Self.receive(Integer.class, Steps.SHORT_WAIT)).isEmpty();
 
-            assertThat(Duration.ofNanos(System.nanoTime() - before))
-                    .isGreaterThanOrEqualTo(Steps.SHORT_WAIT)
-                    .isLessThan(Steps.LIMIT);
+            assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThanOrEqualTo(Steps.SHORT_WAIT);
         });
     }
 

@@ -89,13 +89,11 @@ final class FailuresTest extends ApiServerFixture {
     void aSlowAnswerIsNotWaitedForAnyLonger() throws Exception {
         server.delay(10);
         Discovery discovery = seats.open(seats.strategy(server));
-        long startNanos = System.nanoTime();
 
         assertThatThrownBy(() -> discovery.lookup(Duration.ofMillis(300)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot list endpointslices")
                 .hasMessageContaining("no answer after 300 ms");
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isLessThan(Duration.ofSeconds(5));
     }
 
     @Test

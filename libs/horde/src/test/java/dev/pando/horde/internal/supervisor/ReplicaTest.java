@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -208,6 +209,7 @@ class ReplicaTest {
     }
 
     @Test
+    @Tag("slow")
     @Timeout(10)
     void aTombstoneLooksAtTheClaimsOfItsKeyOnly() {
         int keys = 20_000;
