@@ -755,6 +755,7 @@
         <module>apps/cli/it</module>
         <module>dev/bench</module>
         <module>dev/compat</module>
+        <module>build/summary</module>
       </modules>
     </profile>
 

@@ -1,0 +1,100 @@
+package dev.pando.summary;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.PathMatcher;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+
+/// Compares the test reports of one build with the test sources: `SkippedTests.java ROOT START_OF_THE_BUILD`.
+final class SkippedTests {
+
+    private final Set<String> reported = new HashSet<>();
+    private final SortedMap<String, Set<String>> classesByReason = new TreeMap<>();
+    private int ran;
+    private int skipped;
+
+    void main(String[] arguments) throws Exception {
+        Path root = Path.of(arguments[0]);
+        Instant start = Instant.parse(arguments[1]);
+        for (Path report : find(root, "**/target/*-reports/TEST-*.xml")) {
+            if (!Files.getLastModifiedTime(report).toInstant().isBefore(start)) {
+                read(report);
+            }
+        }
+        IO.println(String.format(Locale.ROOT, "%nTests run: %,d. Skipped on this machine: %,d.", ran, skipped));
+        classesByReason.forEach((reason, classes) -> IO.println("  " + reason + ": " + String.join(", ", classes)));
+        IO.println("Left to other tiers: " + absent(root, "Test") + " unit test classes, " + absent(root, "IT")
+                + " integration test classes, and single tests of the rest.");
+        IO.println("""
+              ./mvnw -B verify               tier 1: every module, the API, and the data of each release
+              ./mvnw -B verify -Dpando.slow  tier 2: clusters of JVMs, mixed releases, JPA, browsers, the manual
+              .ci/thorough                   tier 3: chaos, pods, long searches, PostgreSQL 14 and 18
+            """);
+    }
+
+    private void read(Path report) throws Exception {
+        NodeList tests = DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(report.toFile())
+                .getElementsByTagName("testcase");
+        for (int i = 0; i < tests.getLength(); i++) {
+            Element test = (Element) tests.item(i);
+            String name = test.getAttribute("classname").replaceFirst("\\$.*", "");
+            reported.add(name);
+            if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
+                skipped++;
+                classesByReason
+                        .computeIfAbsent(reason(skip), _ -> new TreeSet<>())
+                        .add(name.substring(name.lastIndexOf('.') + 1));
+            } else {
+                ran++;
+            }
+        }
+    }
+
+    /// A disabled test has a message, and an aborted one a stack trace.
+    private static String reason(Element skip) {
+        String text = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
+        return text.strip().lines().findFirst().orElse("no reason given").replaceFirst("^\\S+Exception: ", "");
+    }
+
+    private String absent(Path root, String suffix) throws IOException {
+        int all = 0;
+        int absent = 0;
+        for (Path source : find(root, "**/src/test/java/**" + suffix + ".java")) {
+            if (!Files.readString(source).contains("\nabstract class")) {
+                all++;
+                String name = source.toUri()
+                        .getPath()
+                        .replaceAll(".*/src/test/java/|\\.java$", "")
+                        .replace('/', '.');
+                absent += reported.contains(name) ? 0 : 1;
+            }
+        }
+        return absent + " of " + all;
+    }
+
+    private static List<Path> find(Path root, String glob) throws IOException {
+        PathMatcher matcher = root.getFileSystem().getPathMatcher("glob:" + glob);
+        List<Path> found = new ArrayList<>();
+        for (String modules : List.of("libs", "apps", "dev")) {
+            try (Stream<Path> files = Files.walk(root.resolve(modules))) {
+                files.filter(matcher::matches).forEach(found::add);
+            }
+        }
+        return found;
+    }
+}
