@@ -7,10 +7,12 @@ public record Campaign(String name) implements GenServer<Campaign.Donate, Long>,
 
     public record Receipt(long total, NodeName node) {}
 
+    @Override
     public Long init() {
         return 0L;
     }
 
+    @Override
     public Step<Long> handle(Donate donation, Long before) {
         long total = before + donation.cents();
         return Step.reply(donation, new Receipt(total, Self.node().name()), total);

@@ -13,7 +13,8 @@ class Finance {
     void main(String[] arguments) {
         ClusterConfig config = ClusterConfig.of("finance");
         DiscoveryStrategy discovery;
-        if (System.getenv("POD_IP") instanceof String ip) {
+        String ip = System.getenv("POD_IP");
+        if (ip != null) {
             config = config.listen(ip, 7800)
                     .cookies(Cookies.ofFile(Path.of("cookie/cookie")))
                     .tls(Tls.pem(Path.of("tls/tls.crt"), Path.of("tls/tls.key"), Path.of("tls/ca.crt")));

@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.List;
 
 class PartitionTest implements Setup<Router<String>> {
+    @Override
     public Protocols protocols() {
         return Protocols.of(Campaign.class);
     }
 
+    @Override
     public Router<String> boot(Node node, Cluster cluster) {
         var campaigns = DistributedSupervisor.start(cluster, "campaigns", Placement.quorum("n1", "n2", "n3"));
         return Router.byKey(campaigns, Campaign::spec);
