@@ -15,7 +15,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 import picocli.CommandLine.Option;
 
 /// Opens the databases that a command names.
-final class DatabaseOptions {
+public final class DatabaseOptions {
 
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
 
@@ -33,7 +33,8 @@ final class DatabaseOptions {
     @Nullable
     Path passwordFile;
 
-    DataSource any(String option, String place) {
+    /// A folder, a SQLite file or a URL of PostgreSQL.
+    public DataSource any(String option, String place) {
         return isServer(place) ? postgres(option, place) : sqlite(option, place);
     }
 
@@ -60,7 +61,7 @@ final class DatabaseOptions {
             throw invalidUrl(option);
         }
         var source = new PGSimpleDataSource();
-        source.setApplicationName("pando entities");
+        source.setApplicationName("pando");
         // For PgBouncer.
         source.setPrepareThreshold(0);
         try {

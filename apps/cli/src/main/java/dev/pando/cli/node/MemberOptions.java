@@ -3,12 +3,15 @@ package dev.pando.cli.node;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.discovery.StaticHosts;
 import dev.pando.cluster.discovery.Topology;
+import dev.pando.core.Node;
+import dev.pando.sql.DatabaseCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,6 +82,18 @@ public final class MemberOptions {
     /// As [#cluster], for a node that registers in a database. Its address counts only if [#hasAddress].
     public ClusterConfig databaseCluster(NodeFile file) {
         return labelled(file, joining.withGeneratedKey(file, seeds(file), listenOrDefault(file)));
+    }
+
+    /// Makes the cluster of the nodes that a database lists.
+    ///
+    /// @param config see [#databaseCluster]
+    public static DatabaseCluster join(
+            Node node, DataSource database, Given<ClusterConfig> config, boolean hasAddress) {
+        return config.use(given -> DatabaseCluster.of(
+                node,
+                database,
+                given.cluster(),
+                defaults -> hasAddress ? given : given.listen(defaults.host(), defaults.port())));
     }
 
     /// Whether the user has said where the node listens.

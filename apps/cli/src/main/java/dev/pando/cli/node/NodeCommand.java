@@ -6,6 +6,7 @@ import dev.pando.cli.RegistriesHere;
 import dev.pando.cli.Say;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
+import dev.pando.cli.entities.DatabaseOptions;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.discovery.Topologies;
@@ -18,6 +19,7 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.global.GlobalRegistry;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -63,6 +65,16 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
     @Nullable
     String classPath;
 
+    @Option(
+            names = "--database",
+            paramLabel = "FOLDER|URL",
+            description = "Joins the nodes that find each other through this database, as those of entities do.")
+    @Nullable
+    String database;
+
+    @Mixin
+    DatabaseOptions credentials = new DatabaseOptions();
+
     @Option(names = "--verbose", description = "Logs what the node does, to standard error.")
     boolean verbose;
 
@@ -77,7 +89,7 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
         }
         PrintWriter out = spec.commandLine().getOut();
         NodeFile file = member.file();
-        ClusterConfig config = member.cluster(file);
+        ClusterConfig config = database == null ? member.cluster(file) : member.databaseCluster(file);
         names.check(file);
         http.check(file);
         ApplicationClasses application =
@@ -85,13 +97,16 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
         Node node = node(file);
         try {
             application.registerOn(node, this::warn);
-            Cluster joined = Cluster.of(node, config);
+            Topologies topologies = topologies(node, config, file);
+            Cluster joined = topologies.cluster();
             Optional<GlobalRegistry> global = names.registry(joined, file);
-            Topologies topologies = Topologies.of(joined, member.topologies(file, http.isOn(file)));
+
             // Before it joins, which may take longer than a liveness probe is patient.
             Optional<URI> page = http.start(joined, topologies, global, file);
             ClusterOptions.start(node, Supervisor.of(Strategy.ONE_FOR_ONE, joined.childSpec()));
-            out.println(node.name() + " listens on " + config.host() + ":" + config.port());
+            InetSocketAddress bound = joined.address().orElseThrow();
+            out.println(node.name() + " listens on " + (database == null ? config.host() : bound.getHostString()) + ":"
+                    + bound.getPort());
             page.ifPresent(address -> out.println("see the cluster at " + address));
             out.flush();
             Pid watch = node.start(new NodeWatch(joined, out));
@@ -109,6 +124,18 @@ public final class NodeCommand implements Subcommand, Callable<Integer> {
         } finally {
             node.close();
         }
+    }
+
+    private Topologies topologies(Node node, ClusterConfig config, NodeFile file) {
+        if (database == null) {
+            return Topologies.of(Cluster.of(node, config), member.topologies(file, http.isOn(file)));
+        }
+        var given = new Given<>("--database", config);
+        if (!file.topologies().isEmpty()) {
+            throw given.refused("finds all nodes in the database; remove pando.topologies");
+        }
+        return MemberOptions.join(node, credentials.any("--database", database), given, member.hasAddress(file))
+                .topologies();
     }
 
     private void warn(String problem) {

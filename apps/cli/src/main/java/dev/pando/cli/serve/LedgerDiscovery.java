@@ -34,10 +34,6 @@ record LedgerDiscovery(Given<ClusterConfig> config, boolean hasAddress) {
     }
 
     DatabaseCluster join(Node node, DataSource database) {
-        return config.use(given -> DatabaseCluster.of(
-                node,
-                database,
-                given.cluster(),
-                defaults -> hasAddress ? given : given.listen(defaults.host(), defaults.port())));
+        return MemberOptions.join(node, database, config, hasAddress);
     }
 }

@@ -3,9 +3,14 @@ package dev.pando.cli.node;
 import static dev.pando.cli.Invocation.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.Ask;
+import dev.pando.Entity;
+import dev.pando.Pando;
 import dev.pando.core.Node;
+import dev.pando.core.Step;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Command;
+import dev.pando.tools.Jdbc;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,6 +117,50 @@ class ClassPathTest {
             }
             shell.type("worker(\"carts\", \"ada\")");
             shell.shows("found no worker 'ada' of the supervisor 'carts'");
+        }
+    }
+
+    record Visits(int id) implements Entity<Visits.Count, Integer> {
+        record Count() implements Ask<Visits, Integer> {}
+
+        @Override
+        public Integer init() {
+            return 0;
+        }
+
+        @Override
+        public Step<Integer> handle(Count count, Integer sum) {
+            return Step.reply(count, sum + 1, sum + 1);
+        }
+    }
+
+    @Tag("thorough")
+    @Test
+    void aShellJoinsNodesOfEntitiesThroughTheirDatabaseAndTakesNoShard() throws Exception {
+        try (Pando shop = Pando.builder(Visits.class).nodeName("shop").start(folder.resolve("data"));
+                Terminal shell = Terminal.start(
+                        folder,
+                        "shell",
+                        "node",
+                        "--name",
+                        "shell",
+                        "--shell",
+                        "--database",
+                        path("data"),
+                        "-cp",
+                        path("classes"))) {
+            ApplicationClasses.of(path("classes"), warnings::add).registerOn(shop.node(), warnings::add);
+            shell.shows("up shop@localhost");
+            shell.type("node.call(node.spawn(NodeName.of(\"shop\"), new Till()), new Till.Add(234))");
+            shell.shows("==> 1234");
+
+            for (int id = 0; id < 20; id++) {
+                assertThat(shop.call(new Visits(id), new Visits.Count())).isEqualTo(1);
+            }
+            shell.type("/exit");
+            assertThat(shell.exit()).isZero();
+            assertThat(Jdbc.column(shop.dataSource()::getConnection, "select node from pando_node"))
+                    .containsExactly("shop@localhost");
         }
     }
 
