@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// An entity's expected "no" to a request. Throw it in a handler or in a write: nothing changes, and the caller gets
-/// an equal exception, on any node.
+/// one with the same message and value, on any node.
 ///
 /// ```java
 /// enum Reason { OVERDRAWN, FROZEN }
