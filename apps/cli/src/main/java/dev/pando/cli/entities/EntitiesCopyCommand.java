@@ -57,18 +57,22 @@ final class EntitiesCopyCommand implements Runnable {
 
     private void print(EntityCopy.Report report) {
         PrintWriter out = spec.commandLine().getOut();
-        out.println((report.isRepeat() ? "Already copied to " : "Copied to ") + report.target() + ", and verified:");
-        out.printf(
-                Locale.ROOT,
-                "  states: %,d%n  messages, timers and jobs: %,d%n  dead letters: %,d%n  idempotency keys: %,d%n",
-                report.states(),
-                report.items(),
-                report.deadLetters(),
-                report.keys());
+        if (report.isRepeat()) {
+            out.println("Already copied to " + report.target() + ". Nothing was copied or compared now.");
+        } else {
+            out.println("Copied to " + report.target() + ", and verified:");
+            out.printf(
+                    Locale.ROOT,
+                    "  states: %,d%n  messages, timers and jobs: %,d%n  dead letters: %,d%n  idempotency keys: %,d%n",
+                    report.states(),
+                    report.items(),
+                    report.deadLetters(),
+                    report.keys());
+        }
         out.println(from + " is marked as moved, so no node starts on it.");
         if (!report.otherTables().isEmpty()) {
             out.println("Tables that were not copied: " + String.join(", ", report.otherTables()));
-            out.println("Move them before you start a node. See docs/operate/moving-data.md.");
+            out.println("Move them once, before the first node starts there. See docs/operate/moving-data.md.");
         }
         if (report.hasDurableServers()) {
             out.println("The states and timers of durable servers stay in the file.");

@@ -50,7 +50,10 @@ final class EntitiesExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path folder = file.toAbsolutePath().resolveSibling("");
-        if (file.toString().equals("-") || Files.exists(file) || !Files.isDirectory(folder)) {
+        if (Files.exists(file)) {
+            throw new UsageException(file + " already exists; name a new file");
+        }
+        if (file.toString().equals("-") || !Files.isDirectory(folder)) {
             throw new UsageException("cannot export to " + file + ": name a new file in an existing folder");
         }
         DataSource source = databases.any("--from", from);

@@ -45,13 +45,14 @@ final class EntitiesAtScaleIT {
         killAt("copying pando_entity: ", move.command());
         assertThat(Jdbc.number(move::target, "select count(*) from pando_entity"))
                 .isZero();
+        Path ofSource = folder.resolve("source.jsonl");
+        pando(export(ofSource, move.folder())).run(TIMEOUT).assertSuccess();
         assertThat(pando(move.command()).run(TIMEOUT).assertSuccess()).contains("states: 1,000,013");
 
-        Path ofSource = folder.resolve("source.jsonl");
         Path ofTarget = folder.resolve("target.jsonl");
         killAt("exporting states: ", export(ofTarget, move.url()));
         assertThat(ofTarget).doesNotExist();
-        pando(export(ofSource, move.folder())).run(TIMEOUT).assertSuccess();
+
         assertThat(pando(export(ofTarget, move.url())).run(TIMEOUT).assertSuccess())
                 .contains("states: 1,000,013");
         assertThat(Files.mismatch(ofSource, ofTarget)).isEqualTo(-1);

@@ -85,6 +85,13 @@ final class EntitiesCommandTest {
         var second = new Move(move.folder(), Move.newDatabase());
 
         assertThat(refused(second.command())).contains("have moved", "delete from pando_moved");
+        assertThat(refused(
+                        "entities",
+                        "export",
+                        folder + "/stale.jsonl",
+                        "--from",
+                        move.folder().toString()))
+                .contains("have moved");
         Jdbc.execute(move::source, "delete from pando_moved");
         try (Pando back = Move.builder().start(move.folder())) {
             assertThat(back.call(ADA, new Notebook.Write("more"))).isEqualTo(2);
@@ -126,7 +133,10 @@ final class EntitiesCommandTest {
 
         Jdbc.execute(move::source, "update pando_moved set confirmed = 0");
         assertThat(move.copy()).startsWith("Already copied");
-        assertThat(move.export(move.url())).isEqualTo(move.export(move.folder()));
+        assertThat(move.export(move.url())).hasSize(4);
+
+        Jdbc.execute(move::target, "drop schema public cascade; create schema public");
+        assertThat(refused(move.command())).contains("no longer has the earlier copy");
     }
 
     @ParameterizedTest

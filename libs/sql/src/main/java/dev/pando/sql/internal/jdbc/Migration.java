@@ -104,7 +104,7 @@ public record Migration(Scripts scripts) {
         } catch (SQLNonTransientException refusal) {
             // The connection is sound, and dropping it would make the pool log a misleading warning.
             session.rollBack();
-            throw failure(refusal);
+            throw new FlywayException(SqlFailures.line(refusal), refusal);
         }
         if (session.product() == Product.SQLITE && scripts.equals(Scripts.ENTITIES)) {
             SqliteFormat.warnIfUnchecked(connection);

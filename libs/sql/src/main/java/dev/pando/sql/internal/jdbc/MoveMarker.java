@@ -32,7 +32,7 @@ public record MoveMarker(String id, String target, boolean isConfirmed) {
         }
     }
 
-    static void requireNone(Connection sqlite) throws SQLException {
+    public static void requireNone(Connection sqlite) throws SQLException {
         Optional<MoveMarker> marker = read(sqlite);
         if (marker.isPresent()) {
             throw marker.get().refusal(sqlite);
@@ -66,7 +66,7 @@ public record MoveMarker(String id, String target, boolean isConfirmed) {
 
     public SQLException refusal(Connection sqlite) throws SQLException {
         String state = isConfirmed
-                ? " have moved to " + target + ". Start the nodes there"
+                ? " have moved to " + target + ". Use that database"
                 : " are being moved to " + target + ". Repeat that 'pando entities copy'";
         return new SQLNonTransientException(
                 "the entities of " + new SqliteLocks(sqlite).file() + state

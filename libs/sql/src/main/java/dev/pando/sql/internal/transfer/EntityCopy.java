@@ -106,8 +106,14 @@ public final class EntityCopy {
                         Long.toHexString(Host.jvm().entropy().random().nextLong()), target.place(), false));
         boolean isRepeat = hasReceipt(marker);
         if (!isRepeat) {
-            if (marker.isConfirmed() || !marker.target().equals(target.place())) {
+            if (!marker.target().equals(target.place())) {
                 throw marker.refusal(source.connection());
+            }
+            if (marker.isConfirmed()) {
+                throw new SQLException(target.place()
+                        + " no longer has the earlier copy. To copy the file again, without the changes since then,"
+                        + " first run this in it: delete from "
+                        + MoveMarker.TABLE);
             }
             prepareTarget(postgres);
             fillTarget(marker);

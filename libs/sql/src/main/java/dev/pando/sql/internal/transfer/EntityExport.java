@@ -6,6 +6,7 @@ import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.jdbc.Columns;
 import dev.pando.sql.internal.entities.jdbc.Status;
 import dev.pando.sql.internal.jdbc.BulkRows;
+import dev.pando.sql.internal.jdbc.MoveMarker;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -49,6 +50,9 @@ public final class EntityExport {
         try (Connection connection = database.getConnection()) {
             Installation source = Installation.behind(connection);
             source.requireEntities();
+            if (source.schema().isEmpty()) {
+                MoveMarker.requireNone(connection);
+            }
             source.begin("isolation level repeatable read, read only");
             new EntityExport(source, progress).readAll(sink);
         }
