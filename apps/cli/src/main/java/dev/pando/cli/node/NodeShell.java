@@ -39,6 +39,7 @@ public final class NodeShell {
         import dev.pando.horde.*;
         import dev.pando.cli.Say;
         import static dev.pando.cli.node.NodeShell.worker;
+        import java.math.*;
         import java.time.Duration;
         import java.util.*;
         var cluster = dev.pando.cli.node.NodeShell.cluster();

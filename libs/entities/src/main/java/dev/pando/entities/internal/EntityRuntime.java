@@ -7,9 +7,11 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
+import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.entities.internal.admin.Catalog;
 import dev.pando.entities.internal.admin.Inspector;
@@ -129,9 +131,14 @@ public final class EntityRuntime {
     private boolean checkTypes() {
         boolean sharedAnswers =
                 discovery.map(DatabaseCluster::reachedSharedDatabase).orElse(true);
-        groups.all().stream()
-                .filter(group -> group.isEssential() || sharedAnswers)
-                .forEach(ShardGroup::checkTypes);
+        try {
+            groups.all().stream()
+                    .filter(group -> group.isEssential() || sharedAnswers)
+                    .forEach(ShardGroup::checkTypes);
+        } catch (IncompatibleTypesException e) {
+            // The start throws the refusal, so a crash report would only repeat it.
+            throw Self.exit(ExitReason.shutdown(String.valueOf(e.getMessage())));
+        }
         return true;
     }
 
