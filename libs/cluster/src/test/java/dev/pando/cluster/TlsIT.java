@@ -188,7 +188,9 @@ class TlsIT {
             Party third = local.join(local.config(2).tls(one.pem()), "node2");
 
             LocalCluster.assertTogether(List.of(parties.get(0), parties.get(1), third));
-            Poll.until("all are counted", () -> parties.getFirst().cluster().refused(Refusal.HALF_OPEN) >= 200);
+            Poll.until(
+                    "all but the newest 64 are closed",
+                    () -> parties.getFirst().cluster().refused(Refusal.HALF_OPEN) >= 200 - 64);
         } finally {
             for (Socket socket : silent) {
                 socket.close();

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -52,7 +51,9 @@ final class CertificateFiles implements TlsCredentials {
         try {
             TlsVerifier verifier = TlsVerifier.of(trust);
             identity.checkSigned(verifier.jdk(), trust);
-            return new Loaded(TlsCredentials.context(new OwnKey(identity.key(), identity.chain()), verifier), identity);
+            SSLContext context = TlsCredentials.context(new OwnKey(identity.key(), identity.chain()), verifier);
+            TrialHandshake.run(context);
+            return new Loaded(context, identity);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("tls cannot be set up: " + e.getMessage(), e);
         }
@@ -80,11 +81,6 @@ final class CertificateFiles implements TlsCredentials {
     @Override
     public SSLContext ssl() {
         return files.value().context();
-    }
-
-    @Override
-    public Duration handshakeTimeout() {
-        return Duration.ofSeconds(2);
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
@@ -34,13 +33,6 @@ final class ListedKeys implements TlsCredentials {
     @Override
     public SSLContext ssl() {
         return context;
-    }
-
-    /// Each side may have to read the database. And JVMs that start together on few processors do all their handshakes
-    /// at once, with cold code: if those time out, the retries keep the processors just as busy.
-    @Override
-    public Duration handshakeTimeout() {
-        return Duration.ofSeconds(15);
     }
 
     @Override

@@ -14,6 +14,11 @@ import javax.net.ssl.SSLSocketFactory;
 /// Does both sides of a TLS handshake with a node's current credentials. [dev.pando.cluster.Tls] is its public side.
 public final class TlsContext {
 
+    /// How long a peer may take for its part of a handshake. JVMs that start together under a CPU limit do all their
+    /// handshakes at once, with cold code: if those time out, the retries keep them just as busy. A node with listed
+    /// keys may also have to read the database.
+    public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(15);
+
     private final TlsCredentials credentials;
 
     private TlsContext(TlsCredentials credentials) {
@@ -40,11 +45,6 @@ public final class TlsContext {
     /// Reloads credentials that have changed. An engine calls this every second.
     public void refresh(Instant now) {
         credentials.refresh(now);
-    }
-
-    /// How long a peer may take for its part of a handshake.
-    public Duration handshakeTimeout() {
-        return credentials.handshakeTimeout();
     }
 
     /// The connecting side of a connection, after its handshake. The other side has shown a certificate that is

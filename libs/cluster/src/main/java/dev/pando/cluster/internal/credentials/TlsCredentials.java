@@ -1,7 +1,6 @@
 package dev.pando.cluster.internal.credentials;
 
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.time.Instant;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -17,9 +16,6 @@ sealed interface TlsCredentials permits CertificateFiles, ListedKeys {
 
     /// Describes this node's certificate after a peer has refused it, with the remedy.
     String whyRefused();
-
-    /// How long a peer may take for its part of a handshake.
-    Duration handshakeTimeout();
 
     default void refresh(Instant now) {}
 

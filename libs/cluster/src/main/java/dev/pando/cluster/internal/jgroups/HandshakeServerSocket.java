@@ -193,7 +193,7 @@ final class HandshakeServerSocket extends ServerSocket {
     }
 
     private Duration timeout() {
-        return tls == null ? HANDSHAKE_TIMEOUT : tls.handshakeTimeout();
+        return tls == null ? HANDSHAKE_TIMEOUT : TlsContext.HANDSHAKE_TIMEOUT;
     }
 
     private void hurry(Guest guest, Thread greeter) {

@@ -116,7 +116,12 @@ public final class JGroupsEngine implements Engine {
         this.config = config;
         this.seeds = seeds;
         contacts = new ConnectionFailures(config.host() + ":" + config.port(), this::isSought, this::portClosed);
-        tcp = new TcpTransport(this::refused, firewall, contacts, config.timeouts());
+        tcp = new TcpTransport(
+                this::refused,
+                firewall,
+                contacts,
+                config.timeouts(),
+                peer -> hosts.getInitialHosts().contains(peer));
         poller = config.tls().isPresent() ? null : SocketPoller.ofJvm().orElse(null);
         sockets = new TransportSocketFactory(
                 config.tls().orElse(null), poller, this::refused, tcp::sweepIfCrowded, contacts);

@@ -15,8 +15,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jgroups.Address;
 import org.jgroups.EmptyMessage;
 import org.jgroups.Event;
@@ -59,14 +61,25 @@ final class TcpTransport extends TCP {
     private final RefusalListener reporter;
     private final Firewall firewall;
     private final ConnectionFailures contacts;
+    private final Predicate<Address> isDiscovered;
     private final MessageFilter guard;
     private final long sweepMillis;
     private final ReachableMembers links = new ReachableMembers(this::renew);
     private final DelayLines delayed = new DelayLines();
     private volatile @Nullable Future<?> sweeping;
-    private Set<Address> lastSwept = Set.of();
+    private volatile Set<Address> formerMembers = Set.of();
 
-    TcpTransport(RefusalListener reporter, Firewall firewall, ConnectionFailures contacts, Timeouts timeouts) {
+    /// The non-members whose connections the next sweep closes.
+    private volatile Set<Address> lastSwept = Set.of();
+
+    /// @param isDiscovered whether this node is looking for a member at an address
+    TcpTransport(
+            RefusalListener reporter,
+            Firewall firewall,
+            ConnectionFailures contacts,
+            Timeouts timeouts,
+            Predicate<Address> isDiscovered) {
+        this.isDiscovered = isDiscovered;
         this.sweepMillis = timeouts.millis(SWEEP_MILLIS);
         this.reporter = reporter;
         this.contacts = contacts;
@@ -183,6 +196,10 @@ final class TcpTransport extends TCP {
         if (Objects.equals(local_physical_addr, sender)) {
             return;
         }
+        Set<Address> doomed = lastSwept;
+        if (!doomed.isEmpty() && doomed.contains(sender) && isDiscovered.test(sender)) {
+            doomed.remove(sender);
+        }
         try {
             read(sender, new ByteArrayDataInputStream(data, offset, length), length);
         } catch (IOException | RuntimeException e) {
@@ -280,11 +297,18 @@ final class TcpTransport extends TCP {
 
     // ---- what those leave behind who are no members
 
-    /// Closes the connections of non-members on another thread, because this one installs views.
+    /// Closes the connections of the members that a new view has lost. Other non-members may be about to merge, and
+    /// would have to repeat their TLS handshakes after each view, so they are left to [#sweep].
     @Override
     public void retainAll(Collection<Address> members) {
+        Set<Address> former = formerMembers;
+        endAll(peer -> former.contains(peer) && !members.contains(peer));
+    }
+
+    /// Closes on another thread, because the caller may be installing a view.
+    private void endAll(Predicate<Address> unwanted) {
         srv.forAllConnections((peer, connection) -> {
-            if (!members.contains(peer)) {
+            if (unwanted.test(peer)) {
                 getTimer().execute(() -> end(connection));
             }
         });
@@ -303,6 +327,9 @@ final class TcpTransport extends TCP {
 
     @Override
     public Object down(Event event) {
+        if (event.getType() == Event.VIEW_CHANGE) {
+            formerMembers = ofMembers();
+        }
         Object result = super.down(event);
         if (event.getType() == Event.VIEW_CHANGE) {
             guard.viewChanged(members);
@@ -319,17 +346,18 @@ final class TcpTransport extends TCP {
         if (open <= CONNECTIONS_MAX + members.size() && total <= CONNECTIONS_MAX) {
             return false;
         }
-        getTimer().execute(() -> retainAll(ofMembers()));
+        getTimer().execute(() -> endAll(Predicate.not(ofMembers()::contains)));
         return true;
     }
 
-    /// Closes the connections of peers that have not become members since the last sweep.
+    /// Closes the connections of peers that have not become members since the last sweep. A discovered host keeps its
+    /// connection while it sends, because slow nodes need longer to merge.
     void sweep() {
         if (srv == null) {
             return;
         }
         Set<Address> members = ofMembers();
-        Set<Address> nonMembers = new HashSet<>();
+        Set<Address> nonMembers = ConcurrentHashMap.newKeySet();
         srv.forAllConnections((peer, connection) -> {
             if (members.contains(peer)) {
                 return;

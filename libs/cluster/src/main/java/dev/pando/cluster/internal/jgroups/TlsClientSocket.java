@@ -42,7 +42,7 @@ final class TlsClientSocket extends Socket {
             throw e;
         }
         try {
-            setSoTimeout(Math.toIntExact(tls.handshakeTimeout().toMillis()));
+            setSoTimeout(Math.toIntExact(TlsContext.HANDSHAKE_TIMEOUT.toMillis()));
             secured = tls.client(this);
             setSoTimeout(0);
             // From now on a close does not wait for the peer to read. Earlier, a refusal still had to reach the

@@ -331,6 +331,20 @@ class JGroupsEngineIT {
         }
     }
 
+    /// It may be in the middle of a merge. The long failure timeout keeps the periodic sweep away.
+    @Test
+    @Tag("thorough")
+    void aNewViewKeepsTheConnectionOfANonMember() throws Exception {
+        Party a = local.join(local.config(0).failureTimeout(Duration.ofMinutes(1)), "a");
+        try (Socket _ = RawSocket.greeted(local.port(0))) {
+            Poll.until("it is accepted", () -> a.engine().transport().getOpenConnections() == 1);
+
+            LocalCluster.assertTogether(List.of(a, local.join(1)));
+
+            Poll.until("both are connected", () -> a.engine().transport().getOpenConnections() == 2);
+        }
+    }
+
     /// JGroups has a lock for each address that it connects to.
     @Test
     void aPeerThatIsGoneLeavesNoLockBehind() throws Exception {
