@@ -223,13 +223,16 @@ final class Comparison {
         List<Evidence> evidence = new ArrayList<>();
         for (Fit.Records record : current.records) {
             current.gained.stream()
-                    .filter(field -> field.slot().type().equals(record.type()) && !former.gained.contains(field))
+                    .filter(field -> field.slot().type().equals(record.type())
+                            && former.writtenType(field.slot()).isPresent())
                     .forEach(field -> evidence.add(new Evidence.Both(
                             FitChanges.lacks(field.slot()),
                             new Evidence.Closer(record.type(), record.written(), record.read()))));
         }
         Stream.concat(current.widened.stream(), current.narrowed.stream())
-                .filter(field -> !former.widened.contains(field))
+                .filter(field -> former.writtenType(field.slot())
+                        .filter(type -> !type.equals(field.written()))
+                        .isPresent())
                 .forEach(field -> field.distinction().ifPresent(evidence::add));
         evidence.forEach(each -> changes.add(new Change(
                 scope(role, current.written),

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Walks a written type beside the type that reads it, and notes what the real reader would meet.
 final class Fit {
@@ -101,6 +102,20 @@ final class Fit {
 
     Distance distance() {
         return new Distance(lost.size() + removed, widened.size() + narrowed.size() + vanished.size(), gained.size());
+    }
+
+    /// The written type of a field, also within a vanished record, which the walk does not enter.
+    Optional<TypeRef> writtenType(Slot slot) {
+        if (slot.equals(Slot.ROOT)) {
+            return Optional.of(written.root());
+        }
+        return written.declarations().entrySet().stream()
+                .filter(entry -> TypeRef.nameOf(entry.getKey()).equals(slot.type()))
+                .flatMap(entry -> entry.getValue() instanceof Declaration.Fields record
+                        ? record.field(slot.name()).stream()
+                        : Stream.empty())
+                .map(Declaration.Field::type)
+                .findFirst();
     }
 
     /// How many differences can make the reader throw.

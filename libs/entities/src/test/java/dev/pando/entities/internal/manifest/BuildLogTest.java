@@ -99,6 +99,24 @@ final class BuildLogTest {
     }
 
     @Test
+    void aNewFieldWithinARenamedRecordIsNoReturnToTheFormBeforeItsMigration() {
+        BuildLog log = deploy(
+                "part [Part]\nrecord Part, id int, fax long from part [Entry]\nrecord Entry, id int, fax long",
+                "part [Part]\nrecord Part, id int, fax long",
+                "part [Part]\nrecord Part, id int",
+                "part [Part]\nrecord Part, id int, vip boolean");
+
+        assertThat(log.unverifiedChanges(log.last().orElseThrow())).isEmpty();
+    }
+
+    @Test
+    void aReturnToTheFormBeforeAMigrationIsFound() {
+        BuildLog log = deploy("price BigDecimal from price long", "price BigDecimal, id int", "price long, id int");
+
+        assertThat(objections(log, Map.of("price", "BigDecimal"))).anyMatch(remedy -> remedy.contains("reverses it"));
+    }
+
+    @Test
     void aHotfixOfAnotherKindStartsAfterTheRollbackOfAOneWayChange() {
         BuildLog log = deploy(
                 "cents long", "euros BigDecimal from cents long", "cents long", "cents long\nentity Coupon Coupon");
