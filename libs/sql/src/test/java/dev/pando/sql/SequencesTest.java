@@ -76,6 +76,18 @@ final class SequencesTest {
         assertThat(next("pando_entity_cluster_cluster_seq")).isEqualTo(2);
     }
 
+    @Test
+    void aStartThatUpgradesTheTablesRepairsThemToo() throws SQLException {
+        Jdbc.execute(
+                owner::getConnection,
+                "drop index durable_state_prefix",
+                "delete from durable_history where version = '4'");
+
+        new Migration(Scripts.DURABLE).run(owner);
+
+        assertThat(next("durable_answer_nr_seq")).isEqualTo(2001);
+    }
+
     private long next(String sequence) throws SQLException {
         return Jdbc.number(owner::getConnection, "select nextval('" + sequence + "')");
     }

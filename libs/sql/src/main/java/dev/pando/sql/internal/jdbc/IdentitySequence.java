@@ -61,19 +61,18 @@ public record IdentitySequence(Scripts scripts, String table, String column, boo
                     grant(name, Sql.text(connection, "select current_user")));
             return;
         }
-        String highest = highest(connection, schema, rows);
-        String estimate = isSampled
-                ? highest(connection, schema, "(select * from " + rows + " limit " + SAMPLE_ROWS + ") sample")
-                : highest;
+        String highest = highest(schema, rows);
+        String estimate =
+                isSampled ? highest(schema, "(select * from " + rows + " limit " + SAMPLE_ROWS + ") sample") : highest;
         if (!Sql.text(connection, "select highest" + ifBehind(name, estimate)).isEmpty()) {
             advance(connection, name, rows, highest);
         }
     }
 
     /// An expression for the highest number in use. The cursor of a queue outlives its jobs, and hides lower numbers.
-    private String highest(Connection connection, String schema, String rows) throws SQLException {
+    private String highest(String schema, String rows) {
         String own = "(select max(" + column + ") from " + rows + ")";
-        return table.equals("pando_entity_item") && Scripts.hasTable(connection, schema, "pando_entity_cursor")
+        return table.equals("pando_entity_item")
                 ? "greatest(%s, (select max(mark_nr) from %s.pando_entity_cursor))"
                         .formatted(own, Sql.identifier(schema))
                 : own;
@@ -91,8 +90,9 @@ public record IdentitySequence(Scripts scripts, String table, String column, boo
                             last));
         } catch (SQLException e) {
             throw new SQLException(
-                    "the sequence %s is behind its rows (%s). Stop all nodes, and let its owner run: select setval('%1$s', %s)"
-                            .formatted(name, SqlFailures.line(e), highest),
+                    "the sequence " + name + " is behind its rows (" + SqlFailures.line(e)
+                            + "). Stop all nodes, and let its owner run: select setval('" + name + "', " + highest
+                            + ")",
                     e.getSQLState());
         }
     }

@@ -45,7 +45,10 @@ public record Migration(Scripts scripts) {
             if (!found.isApplied()) {
                 var pending = new ScriptRun(scripts, source, baseline.getAsInt());
                 switch (found.product()) {
-                    case POSTGRES -> pending.onPostgres(found.schema());
+                    case POSTGRES -> {
+                        pending.onPostgres(found.schema());
+                        found = inspect(source);
+                    }
                     case SQLITE -> SqliteDatabase.migrate(source, () -> runEmbedded(pending, Product.SQLITE));
                     case H2 -> runEmbedded(pending, Product.H2);
                 }
@@ -77,6 +80,7 @@ public record Migration(Scripts scripts) {
                 "cannot migrate the database (" + scripts.history() + "): " + SqlFailures.line(cause), cause);
     }
 
+    /// Also repairs the sequences of tables that are up to date.
     private Found inspect(DataSource source) throws SQLException {
         if (source instanceof NodeDatabase) {
             return new Transactions(NodeDatabase.HOST, source)
@@ -109,17 +113,19 @@ public record Migration(Scripts scripts) {
         if (session.product() == Product.SQLITE && scripts.equals(Scripts.ENTITIES)) {
             SqliteFormat.warnIfUnchecked(connection);
         }
-        if (session.product() == Product.POSTGRES) {
-            for (IdentitySequence sequence : IdentitySequence.of(scripts)) {
-                sequence.repair(connection, schema);
-            }
-        }
+
         var found = new Found(
                 session.product(),
                 place(connection),
                 session.isPooled(),
                 schema,
                 scripts.areApplied(connection, schema));
+        // Not earlier: the migration of another node may lock the tables for longer than a session waits.
+        if (found.product() == Product.POSTGRES && found.isApplied()) {
+            for (IdentitySequence sequence : IdentitySequence.of(scripts)) {
+                sequence.repair(connection, schema);
+            }
+        }
         session.rollBack();
         return found;
     }
