@@ -444,10 +444,11 @@ public final class Pando implements AutoCloseable {
             return this;
         }
 
-        /// How many nodes the cluster should have, this one included; 1 by default. With autoscaling, give the minimum.
+        /// How many nodes the cluster should have, this one included; 1 by default. With autoscaling, give the
+        /// minimum.
         ///
-        /// While fewer are connected, the health check `members` of `pando-observer` warns. The node still starts, gets
-        /// ready and runs entities.
+        /// While fewer are connected, the health check `members` of `pando-observer` warns. The node still
+        /// starts, gets ready and runs entities.
         ///
         /// @since 0.5
         public Builder expectedNodes(int nodes) {

@@ -100,9 +100,9 @@ public final class Topologies implements Supervisable {
     /// Why this node may be on one side of a split-brain, with the remedy; empty if discovery shows no sign of one.
     /// Waits up to 5 seconds for each topology.
     ///
-    /// There is a problem while a listed endpoint has failed five connection attempts in a row, which takes about half
-    /// a minute, unless the strategy [is a scan][DiscoveryStrategy#isScan]. There is also one while this node is alone
-    /// and a lookup fails.
+    /// There is a problem while a listed endpoint has failed five connection attempts in a row, which takes about
+    /// half a minute, unless the strategy [is a scan][DiscoveryStrategy#isScan]. There is also one while this node
+    /// is alone and a lookup fails.
     ///
     /// @throws ExitException with `NoProcess` when they have not been started
     /// @since 0.5

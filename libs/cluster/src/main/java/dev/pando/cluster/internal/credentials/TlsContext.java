@@ -15,8 +15,8 @@ import javax.net.ssl.SSLSocketFactory;
 public final class TlsContext {
 
     /// How long a peer may take for its part of a handshake. JVMs that start together under a CPU limit do all their
-    /// handshakes at once, with cold code: if those time out, the retries keep them just as busy. A node with listed
-    /// keys may also have to read the database.
+    /// handshakes at once, with cold code: if those time out, the retries keep them just as busy. A node with
+    /// listed keys may also have to read the database.
     public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(15);
 
     private final TlsCredentials credentials;
