@@ -61,11 +61,12 @@ public record IdentitySequence(Scripts scripts, String table, String column, boo
                     grant(name, Sql.text(connection, "select current_user")));
             return;
         }
-        String highest = highest(schema, rows);
-        String estimate =
-                isSampled ? highest(schema, "(select * from " + rows + " limit " + SAMPLE_ROWS + ") sample") : highest;
+        // Without a lower bound, the search would step over all deleted rows that an old snapshot keeps.
+        String bound =
+                isSampled ? "limit " + SAMPLE_ROWS : "where " + column + " >= (select last_value from " + name + ")";
+        String estimate = highest(schema, "(select * from " + rows + " " + bound + ") candidates");
         if (!Sql.text(connection, "select highest" + ifBehind(name, estimate)).isEmpty()) {
-            advance(connection, name, rows, highest);
+            advance(connection, name, rows, highest(schema, rows));
         }
     }
 
