@@ -110,7 +110,8 @@ public final class HttpEndpoint implements Supervisable {
         return new HttpEndpoint(node, address, checks.and(health), handlers);
     }
 
-    /// Serves something else, too.
+    /// Serves something else, too. A handler that takes over 10 seconds is interrupted, and its client may get no
+    /// answer. The log then has a warning.
     ///
     /// @param path a single path, such as `/metrics`, or all below one that ends with a slash, such as `/console/`
     /// @throws IllegalArgumentException if the path is taken, or if the handler must not be served at this address,
@@ -169,7 +170,14 @@ public final class HttpEndpoint implements Supervisable {
 
     private void answer(HttpExchange exchange, Probes probes) throws IOException {
         try (exchange) {
-            Answer answer = answer(request(exchange), probes);
+            PathHandler.Request request = request(exchange);
+            Answer answer = answer(request, probes);
+            if (Thread.currentThread().isInterrupted()) {
+                log.warn(
+                        "the client of {} gets no answer, because its handler was interrupted. Answer within {} s",
+                        request.path(),
+                        REQUEST_TIMEOUT.toSeconds());
+            }
             exchange.getResponseHeaders().set("Cache-Control", "no-store");
             answer.headers().forEach(exchange.getResponseHeaders()::set);
             OptionalLong length = answer.body().length();

@@ -17,6 +17,7 @@ import dev.pando.core.Supervisor;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Shutdown;
 import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Logs;
 import dev.pando.tools.Poll;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,8 +39,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,6 +195,22 @@ final class HttpEndpointTest {
 
         assertThat(ask("GET", "/broken").statusCode()).isEqualTo(500);
         answers("/ready", 200, "ready\n");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aHandlerThatTimesOutIsLogged() {
+        start(http -> http.serve("/slow", _ -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+            return PathHandler.Answer.text(503, "interrupted");
+        }));
+
+        try (Logs logs = Logs.capture(Level.WARN, HttpEndpoint.class)) {
+            assertThatThrownBy(() -> ask("POST", "/slow")).isInstanceOf(IOException.class);
+            assertThat(logs.with("/slow gets no answer", "within 10 s")).hasSize(1);
+        }
     }
 
     @Test
