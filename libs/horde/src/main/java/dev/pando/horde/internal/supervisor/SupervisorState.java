@@ -582,11 +582,12 @@ final class SupervisorState implements Moves.Context {
         orphans.forEach(children::settle);
         log.atLevel(orphans.isEmpty() ? Level.DEBUG : Level.INFO)
                 .log(
-                        "{}: {} ran {} of supervisor '{}', which the remaining nodes take over",
+                        "{}: {} ran {} of supervisor '{}', which the remaining nodes take over{}",
                         node,
                         server.node(),
                         GroupedLog.count(orphans.size(), "child", "children"),
-                        directory.supervisor());
+                        directory.supervisor(),
+                        guard.requiresQuorum() ? " once a quorum can rule out that it still runs any" : "");
         router.lost(server);
         merges.lost(server);
         records.askAgain();
