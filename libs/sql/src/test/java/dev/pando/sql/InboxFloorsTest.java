@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// A read skips the messages that its entity has handled, and no other.
@@ -93,6 +95,28 @@ final class InboxFloorsTest {
         }
 
         assertThat(inbox(store)).extracting(Item::name).containsExactly("late");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"select on pg_locks", "execute on function pg_lock_status()"})
+    void thePollerFindsMessagesWithoutThePrivilegeToSeeLocks(String privilege) throws SQLException {
+        String user = "app_" + source.getDatabaseName();
+        Jdbc.execute(
+                source::getConnection,
+                "create role " + user + " login",
+                "grant all on all tables in schema public to " + user,
+                "grant all on all sequences in schema public to " + user,
+                "revoke " + privilege + " from public");
+        var restricted = new PGSimpleDataSource();
+        restricted.setURL(source.getURL());
+        restricted.setUser(user);
+        store.close();
+        store = SqlEntityStore.open(restricted, "test");
+
+        handleBatch();
+        send("after the burst", 1);
+
+        assertThat(store.due(ANN, NOW, Optional.empty(), 10).entities()).hasSize(1);
     }
 
     @Test

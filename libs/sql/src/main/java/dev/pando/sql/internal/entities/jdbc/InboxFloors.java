@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -92,7 +93,12 @@ final class InboxFloors {
         List<Key> busy = busy();
         if (!busy.isEmpty() && raising.compareAndSet(false, true)) {
             try {
-                raise(sql, cluster, busy, horizon.advance(sql, lastHandled()));
+                OptionalLong below = horizon.advance(sql, lastHandled());
+                if (below.isPresent()) {
+                    raise(sql, cluster, busy, below.getAsLong());
+                } else {
+                    forget(busy);
+                }
             } finally {
                 raising.set(false);
             }
@@ -121,6 +127,11 @@ final class InboxFloors {
                 .filter(entry -> entry.getValue().handled == HANDLED_MAX)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /// Their reads start at the beginning, which is always correct.
+    private synchronized void forget(List<Key> keys) {
+        keys.forEach(inboxes::remove);
     }
 
     private synchronized long lastHandled() {
