@@ -7,6 +7,9 @@ import dev.pando.Inspection;
 import dev.pando.Job;
 import dev.pando.JobOptions;
 import dev.pando.RetryLaterException;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Name;
+import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.testkit.runtime.Journal.Charge;
@@ -205,6 +208,26 @@ final class JobProvidersTest extends RuntimeFixture {
         drain();
 
         assertThat(runners).hasSize(3).containsOnlyOnce(runners.getFirst());
+    }
+
+    @Test
+    void aRestartOfTheShardsEndsTheDrainOfJobsToo() {
+        startWith(options -> options);
+        for (String node : cluster.nodes().names()) {
+            cluster.runOn(node, pando -> pando.runtime().inspector().setDrainedByOperator(true));
+        }
+        String restarted = cluster.nodes().names().getFirst();
+        charge(ADA, 1);
+        cluster.runFor(SECOND);
+        assertThat(runners).isEmpty();
+
+        cluster.runOn(restarted, pando -> {
+            Pid earlierChild = pando.node().whereis(new Name("entities.peers")).orElseThrow();
+            pando.node().exit(earlierChild, ExitReason.killed());
+        });
+        drain();
+
+        assertThat(runners).containsExactly(restarted);
     }
 
     @Test

@@ -89,7 +89,7 @@ public final class Jobs implements Committer.Claimant {
         drained = isDrained;
     }
 
-    boolean isDrained() {
+    public boolean isDrained() {
         return drained;
     }
 

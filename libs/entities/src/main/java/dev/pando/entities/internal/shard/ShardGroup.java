@@ -76,7 +76,6 @@ public final class ShardGroup {
     private final Admission admission;
     private final DatabaseRelay relay;
     private final Jobs jobs;
-    private volatile boolean drainedByOperator;
 
     /// @param essential whether the node is of no use without this group. A region with a database of its own
     ///     needs no other
@@ -138,7 +137,7 @@ public final class ShardGroup {
         if (takesShards()) {
             children.addAll(List.of(
                     shards.supervisor(),
-                    ChildSpec.of(id + "members", new StartGate(() -> shards.awaitMembers(this::peers))),
+                    ChildSpec.of(id + "members", new StartGate(this::joinShards)),
                     ChildSpec.of(id + "inboxes", new InboxPoller(context, shards))
                             .shutdown(Times.POLLER_SHUTDOWN),
                     ChildSpec.of(id + "maintenance", new Maintenance(this)).name(maintenance()),
@@ -146,6 +145,12 @@ public final class ShardGroup {
                     jobs.childSpec(id + "jobs")));
         }
         return children;
+    }
+
+    /// Runs after each start of the shards' supervisor, which has forgotten any drain.
+    private boolean joinShards() {
+        setDrainedByOperator(false);
+        return shards.awaitMembers(this::peers);
     }
 
     private void renewed(MembershipStore.Renewal renewal) {
@@ -180,12 +185,11 @@ public final class ShardGroup {
 
     /// Notes that an operator drains or undrains this node, so that [Maintenance] does not undo a drain.
     public void setDrainedByOperator(boolean drained) {
-        drainedByOperator = drained;
         jobs.setDrained(drained);
     }
 
     boolean isDrainedByOperator() {
-        return drainedByOperator;
+        return jobs.isDrained();
     }
 
     /// Whether any node but the given one is drained only for its types. It takes shards again when no other does.
