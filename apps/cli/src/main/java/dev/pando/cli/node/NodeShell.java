@@ -2,6 +2,7 @@ package dev.pando.cli.node;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.core.ExitException;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
@@ -84,7 +85,10 @@ public final class NodeShell {
                 }
                 answers.add(member + " does not run it");
             } catch (ExitException e) {
-                answers.add(e.getMessage());
+                answers.add(
+                        e.reason() instanceof ExitReason.NoProcess
+                                ? member + " has no such supervisor"
+                                : e.getMessage());
             }
         }
         throw new NoSuchElementException("found no worker '" + id + "' of the supervisor '" + supervisor + "': "

@@ -116,7 +116,7 @@ class ClassPathTest {
                 shell.shows("was typed into the shell, so no other node has it; deploy it");
             }
             shell.type("worker(\"carts\", \"ada\")");
-            shell.shows("found no worker 'ada' of the supervisor 'carts'");
+            shell.shows("found no worker 'ada' of the supervisor 'carts': shop@localhost has no such supervisor");
         }
     }
 

@@ -45,7 +45,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         refuse(affectedAnswers(unverified));
         refuse(running.isEmpty() && !unverified.isEmpty() ? affectedNodes() : running);
         warnings.addAll(prefixed(
-                "this deploy is one-way. After a rollback, the former build would find that ",
+                "this deploy is one-way, because a rollback would be this change: ",
                 view.log.oneWayChanges(previous.get(), view.own)));
         return List.copyOf(warnings);
     }

@@ -90,7 +90,7 @@ public record TypesFile(Path file) {
                 .toList();
         return breaking.isEmpty()
                 ? builds.oneWayChanges(before, after).stream()
-                        .map(problem -> "one-way: after a rollback, the former build would find that " + problem + ".")
+                        .map(problem -> "one-way, because a rollback would be this change: " + problem + ".")
                         .toList()
                 : breaking;
     }

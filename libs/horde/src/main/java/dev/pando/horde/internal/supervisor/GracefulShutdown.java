@@ -101,9 +101,13 @@ final class GracefulShutdown {
         }
     }
 
+    /// When the whole cluster stops, the last nodes have nobody to hand their children and records to.
+    private boolean isLast() {
+        return peers.with(List.of()).isEmpty();
+    }
+
     private void logLeft(int left) {
-        // When the whole cluster stops, the last nodes have nobody to hand their children to.
-        boolean isLast = peers.with(List.of()).isEmpty();
+        boolean isLast = isLast();
         if (left > 0) {
             log.atLevel(isLast ? Level.INFO : Level.WARN)
                     .log(
@@ -151,10 +155,12 @@ final class GracefulShutdown {
                 }
             }
         }
-        silent.ifPresent(reason -> log.warn(
-                "{} stops, and no other node has confirmed the last changes of its children of supervisor '{}': {}",
-                node,
-                supervisor,
-                reason.describe()));
+        silent.ifPresent(reason -> log.atLevel(isLast() ? Level.INFO : Level.WARN)
+                .log(
+                        "{} stops, and no other node has confirmed the last changes of its children of supervisor"
+                                + " '{}': {}",
+                        node,
+                        supervisor,
+                        reason.describe()));
     }
 }

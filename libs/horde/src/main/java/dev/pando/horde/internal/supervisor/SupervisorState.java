@@ -640,11 +640,11 @@ final class SupervisorState implements Moves.Context {
     private void suspendAll(QuorumGuard one) {
         List<Entry> mine = records.mine();
         log.warn(
-                "{} sees {}. Until it sees a majority it stops its {} children of supervisor '{}'",
+                "{} sees {}. Until it sees a majority it runs no children of supervisor '{}'{}",
                 node,
                 one,
-                mine.size(),
-                directory.supervisor());
+                directory.supervisor(),
+                mine.isEmpty() ? "" : ", and stops the " + mine.size() + " that it has");
         mine.forEach(entry -> {
             moves.drop(entry.key());
             children.suspend(entry, one);
@@ -657,11 +657,11 @@ final class SupervisorState implements Moves.Context {
                 .filter(entry -> entry.state() == ChildState.SUSPENDED)
                 .toList();
         log.info(
-                "{} sees {}, a majority, and starts the {} children of supervisor '{}' again that it had stopped",
+                "{} sees {}, a majority, and can run children of supervisor '{}'{}",
                 node,
                 one,
-                suspended.size(),
-                directory.supervisor());
+                directory.supervisor(),
+                suspended.isEmpty() ? "" : ". It restarts the " + suspended.size() + " that it had stopped");
         suspended.forEach(entry -> {
             if (entry.isTemporary()) {
                 children.end(entry.key());
