@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.Supervisor;
 import dev.pando.donations.DonationRouter;
+import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.service.TestService.Answer;
 import dev.pando.observer.http.Tokens;
 import dev.pando.tools.Poll;
@@ -27,7 +28,8 @@ class OutageTest {
 
     @Test
     void aDonationIsRecordedOnceWhenItIsSentAgainAfterAnOutage() throws Exception {
-        try (TestService service = TestService.start(Tokens.none(), LIMITS);
+        LedgerConfig ledger = TestService.newLedger().timeout(Duration.ofMillis(500));
+        try (TestService service = TestService.start(ledger, Tokens.none(), LIMITS);
                 Connection admin = service.database();
                 Statement database = admin.createStatement()) {
             database.execute("set exclusive 2");

@@ -121,9 +121,13 @@ final class TestService implements AutoCloseable {
             ServiceLimits limits,
             List<String> corsOrigins,
             SortedMap<String, PathHandler> others) {
-        String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-        return new TestService(
-                LedgerConfig.of(url, "sa", "").timeout(Duration.ofMillis(500)), tokens, limits, corsOrigins, others);
+        return new TestService(newLedger(), tokens, limits, corsOrigins, others);
+    }
+
+    /// An empty ledger in memory. Its timeout only ends a test that hangs, because a cold JVM is slow.
+    static LedgerConfig newLedger() {
+        return LedgerConfig.of("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1", "sa", "")
+                .timeout(LIMIT);
     }
 
     /// A service on an empty database of the test.
