@@ -48,8 +48,21 @@ public enum Build {
             GlobalRegistry.class,
             SqlStateStore.class,
             Pando.class),
+    /// Release 0.5, from the jars among the resources.
+    RELEASE_05(
+            "7d67307a",
+            Node.class,
+            Cluster.class,
+            HordeRegistry.class,
+            GlobalRegistry.class,
+            SqlStateStore.class,
+            Pando.class,
+            Ledger.class),
     /// What this test was compiled against.
     TODAY("");
+
+    /// The release that users upgrade from and roll back to. Older ones run in the thorough tier.
+    public static final Build PREVIOUS = RELEASE_05;
 
     private final String commit;
 
@@ -60,6 +73,19 @@ public enum Build {
     Build(String commit, Class<?>... modules) {
         this.commit = commit;
         this.modules = List.of(modules);
+    }
+
+    /// The releases before [#PREVIOUS] whose jars include the module of a class.
+    static Stream<Build> olderWith(Class<?> module) {
+        return Stream.of(values()).filter(build -> build.isBefore(PREVIOUS) && build.modules.contains(module));
+    }
+
+    boolean isBefore(Build other) {
+        return compareTo(other) < 0;
+    }
+
+    String commit() {
+        return commit;
     }
 
     /// The class path of a JVM with this build; the test's own classes and third-party libraries are always the same.

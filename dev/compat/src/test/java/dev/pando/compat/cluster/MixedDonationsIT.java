@@ -23,19 +23,39 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// Idempotency keys of clients in a cluster of release 0.2 and today's build.
-@Tag("thorough")
+/// Idempotency keys of clients in a cluster of a release and today's build.
 class MixedDonationsIT {
 
     private static final int DONATIONS = 32;
 
+    @TempDir
+    private Path folder;
+
     @Test
-    void workersOfBothReleasesRecordAKeyAndARetryAtRelease02RecordsNothing(@TempDir Path folder) throws Exception {
+    void aRetryAtThePreviousReleaseRecordsNothing() throws Exception {
+        recordAndRetry(Build.PREVIOUS);
+    }
+
+    static Stream<Build> olderReleases() {
+        return Build.olderWith(Ledger.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
+    @Tag("thorough")
+    void aRetryAtAnOlderReleaseRecordsNothing(Build release) throws Exception {
+        recordAndRetry(release);
+    }
+
+    private void recordAndRetry(Build release) throws Exception {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         String url = SharedPostgres.newDatabase();
         Ledger.migrate(LedgerConfig.of(url, PostgresServer.USER, ""));
@@ -50,12 +70,7 @@ class MixedDonationsIT {
             Node node = today.node();
             node.start(today.tree());
             try (var _ = LoggedProgram.start(
-                    folder,
-                    "old",
-                    List.of("org.jgroups"),
-                    Build.RELEASE_02.classPath(),
-                    DonationNode.class,
-                    arguments)) {
+                    folder, "old", List.of("org.jgroups"), release.classPath(), DonationNode.class, arguments)) {
                 var oldRouter = DonationRouter.NAME.on(NodeName.of("old"));
                 Waits.until("both nodes run workers", () -> {
                     try {

@@ -21,10 +21,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A JVM of a release and this one, which is of today's build, serve the entities of one PostgreSQL database.
 class MixedEntitiesIT {
@@ -46,10 +49,25 @@ class MixedEntitiesIT {
     }
 
     @Test
-    void aRollingUpgradeFromRelease04AndARollbackLoseAndRepeatNothing() throws Exception {
-        upgradeAndLeaveWork(Build.RELEASE_04);
+    void aRollingUpgradeFromThePreviousReleaseAndARollbackLoseAndRepeatNothing() throws Exception {
+        upgradeAndRollBack(Build.PREVIOUS);
+    }
 
-        try (LoggedProgram alone = startOld(Build.RELEASE_04)) {
+    static Stream<Build> olderReleasesWithJobs() {
+        return Build.olderWith(Pando.class).filter(Build.RELEASE_03::isBefore);
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleasesWithJobs")
+    @Tag("thorough")
+    void aRollingUpgradeFromAnOlderReleaseAndARollbackLoseAndRepeatNothing(Build release) throws Exception {
+        upgradeAndRollBack(release);
+    }
+
+    private void upgradeAndRollBack(Build release) throws Exception {
+        upgradeAndLeaveWork(release);
+
+        try (LoggedProgram alone = startOld(release)) {
             startLine(alone);
             awaitMails(database, "rolled back");
             awaitNoItems(database);
@@ -57,7 +75,7 @@ class MixedEntitiesIT {
             gate.release();
             try (Pando today = startToday()) {
                 awaitSums(today, 9);
-                awaitCallsInBothDirections(today, Build.RELEASE_04);
+                awaitCallsInBothDirections(today, release);
                 Tally.RING.forEach(tally -> today.call(tally, new Tally.Work("mixed jobs", true)));
                 awaitNoItems(database);
                 awaitSums(today, 10);

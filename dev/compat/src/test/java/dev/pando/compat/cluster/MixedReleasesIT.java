@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Nodes of releases 0.1 and 0.2 and of this build in one cluster, replaced one after the other while they work.
+/// Nodes of releases and of this build in one cluster, replaced one after the other while they work.
 /// Each is a JVM of its own; this one is a node of today's build.
 class MixedReleasesIT {
 
@@ -45,17 +45,27 @@ class MixedReleasesIT {
     private Path folder;
 
     @Test
-    void aNodeIsUpgradedAndGoesBackBesideNodesOfBothReleases() throws Exception {
+    void aNodeIsUpgradedAndRolledBackBesideNodesOfThePreviousRelease() throws Exception {
+        upgradeAndRollBackFirst(Collections.nCopies(Shop.MEMBERS.size(), Build.PREVIOUS));
+    }
+
+    @Test
+    @Tag("thorough")
+    void aNodeIsUpgradedAndRolledBackBesideNodesOfReleases01And02() throws Exception {
+        upgradeAndRollBackFirst(List.of(Build.RELEASE_02, Build.RELEASE_02, Build.RELEASE_01));
+    }
+
+    private void upgradeAndRollBackFirst(List<Build> builds) throws Exception {
         try (Cluster cluster = new Cluster(folder)) {
-            cluster.begin(List.of(Build.RELEASE_02, Build.RELEASE_02, Build.RELEASE_01));
+            cluster.begin(builds);
             cluster.replace(Shop.MEMBERS.getFirst(), Build.TODAY);
-            cluster.replace(Shop.MEMBERS.getFirst(), Build.RELEASE_02);
+            cluster.replace(Shop.MEMBERS.getFirst(), builds.getFirst());
             cluster.end();
         }
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"RELEASE_01", "RELEASE_02"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TODAY")
     @Tag("thorough")
     void allNodesAreUpgradedAndGoBackAgainAndAgain(Build release) throws Exception {
         try (Cluster cluster = new Cluster(folder)) {

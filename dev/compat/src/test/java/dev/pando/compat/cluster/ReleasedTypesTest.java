@@ -28,26 +28,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// What nodes of this build say to each other, compared with what the releases understand.
 final class ReleasedTypesTest {
 
-    private static final String RELEASE_01 = "f25e999";
-    private static final String RELEASE_02 = "00ae678";
-    private static final String RELEASE_03 = "514a3a83";
-    private static final String RELEASE_04 = "64e729c3";
+    private static final Set<Feature> RELEASED_FEATURES = EnumSet.range(Feature.NEGOTIATION, Feature.JOB_PAUSES);
 
-    private static final Set<Feature> FEATURES_OF_04 = EnumSet.range(Feature.NEGOTIATION, Feature.POOLED_WORKERS);
-
-    /// Types since 0.4 that need no feature, since they are only in fields that all releases skip, or in types that
+    /// New types that need no feature, since they are only in fields that all releases skip, or in types that
     /// require one. The names include their nested types.
     private static final List<String> IN_NEW_FIELDS = List.of();
 
     private final List<WireType> today = today();
 
-    private static List<WireType> released(String commit) throws IOException {
-        return Files.readAllLines(Path.of("src", "test", "resources", "wire", commit + ".txt")).stream()
+    private static List<WireType> released(Build release) throws IOException {
+        return Files.readAllLines(Path.of("src", "test", "resources", "wire", release.commit() + ".txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(ReleasedTypesTest::type)
                 .toList();
@@ -84,9 +79,9 @@ final class ReleasedTypesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {RELEASE_01, RELEASE_02, RELEASE_03, RELEASE_04})
-    void aReleasedTypeKeepsItsNameItsFieldsAndItsFeature(String commit) throws IOException {
-        List<WireType> released = released(commit);
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TODAY")
+    void aReleasedTypeKeepsItsNameItsFieldsAndItsFeature(Build release) throws IOException {
+        List<WireType> released = released(release);
 
         assertThat(released).hasSizeGreaterThan(200);
         assertThat(released)
@@ -99,13 +94,13 @@ final class ReleasedTypesTest {
     }
 
     @Test
-    void aNewTypeRequiresAFeatureThatRelease04Lacks() throws IOException {
-        List<WireType> released = released(RELEASE_04);
+    void aNewTypeRequiresAFeatureThatThePreviousReleaseLacks() throws IOException {
+        List<WireType> released = released(Build.PREVIOUS);
 
         assertThat(today)
                 .filteredOn(type -> released.stream().noneMatch(former -> continues(type, former)))
                 .filteredOn(
-                        type -> type.required().map(FEATURES_OF_04::contains).orElse(true))
+                        type -> type.required().map(RELEASED_FEATURES::contains).orElse(true))
                 .filteredOn(type -> IN_NEW_FIELDS.stream().noneMatch(type.name()::startsWith))
                 .as("new types: mark them with @Requires and a new Feature, and ask Node.understands before sending"
                         + " them; see docs/internals/adr/0026-features-of-a-peer.md")

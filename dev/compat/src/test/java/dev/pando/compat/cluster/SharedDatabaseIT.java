@@ -8,6 +8,7 @@ import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.NodeName;
 import dev.pando.donations.DonationQuery;
+import dev.pando.donations.Ledger;
 import dev.pando.donations.PeriodTotals;
 import dev.pando.donations.TotalsQuery;
 import dev.pando.postgres.PostgresServer;
@@ -31,8 +32,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// A JVM of release 0.2 and this one, which is of today's build, in one cluster and on one PostgreSQL database.
+/// A JVM of a release and this one, which is of today's build, in one cluster and on one PostgreSQL database.
 class SharedDatabaseIT {
 
     private static final NodeName OLD = NodeName.of("old");
@@ -74,9 +77,24 @@ class SharedDatabaseIT {
     }
 
     @Test
-    void todaysBuildMigratesUnderARunningNodeOfRelease02WhichLeavesAndComesBack() throws Exception {
-        startOld(true);
-        Waits.until("release 0.2 runs", this::oldHasStarted);
+    void todaysBuildMigratesUnderARunningNodeOfThePreviousRelease() throws Exception {
+        migrateAndRestart(Build.PREVIOUS);
+    }
+
+    static Stream<Build> olderReleases() {
+        return Build.olderWith(Ledger.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
+    @Tag("thorough")
+    void todaysBuildMigratesUnderARunningNodeOfAnOlderRelease(Build release) throws Exception {
+        migrateAndRestart(release);
+    }
+
+    private void migrateAndRestart(Build release) throws Exception {
+        startOld(release, true);
+        Waits.until("the release runs", this::oldHasStarted);
         startNew();
         awaitBoth();
         useBoth("first");
@@ -86,21 +104,26 @@ class SharedDatabaseIT {
         post(NEW, "alone");
         requireAllOnce();
 
-        startOld(true);
+        startOld(release, true);
         awaitBoth();
         useBoth("second");
         stopOld();
         requireAllOnce();
     }
 
+    static Stream<Build> releases() {
+        return Stream.concat(olderReleases(), Stream.of(Build.PREVIOUS));
+    }
+
     /// Release 0.2 migrates the durable states, but only opens the ledger. Its `Ledger.migrate` needs Flyway's default
     /// history table, which a new ledger leaves to the application.
     @Tag("thorough")
-    @Test
-    void release02JoinsADatabaseThatTodaysBuildHasCreated() throws Exception {
+    @ParameterizedTest
+    @MethodSource("releases")
+    void aReleaseJoinsADatabaseThatTodaysBuildHasCreated(Build release) throws Exception {
         startNew();
         post(NEW, "alone");
-        startOld(false);
+        startOld(release, release != Build.RELEASE_02);
         awaitBoth();
         useBoth("first");
         stopOld();
@@ -114,7 +137,7 @@ class SharedDatabaseIT {
         assertThat(ACCOUNTS)
                 .extracting(account -> bank().router().call(account, new Account.Where(), Waits.LIMIT))
                 .contains(OLD, NEW);
-        use(OLD, NEW, round + " by 0.2");
+        use(OLD, NEW, round + " by the release");
         use(NEW, OLD, round + " by today");
         requireAllOnce();
     }
@@ -182,7 +205,7 @@ class SharedDatabaseIT {
         bank().node().start(bank().tree());
     }
 
-    private void startOld(boolean migrateLedger) throws IOException {
+    private void startOld(Build release, boolean migrateLedger) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(
                 "old",
                 url,
@@ -190,8 +213,7 @@ class SharedDatabaseIT {
                 cookie.toString(),
                 ports.getFirst().toString()));
         arguments.addAll(hosts);
-        oldJvms.add(
-                LoggedProgram.start(folder, "old", ONLY_ERRORS, Build.RELEASE_02.classPath(), Bank.class, arguments));
+        oldJvms.add(LoggedProgram.start(folder, "old", ONLY_ERRORS, release.classPath(), Bank.class, arguments));
     }
 
     private boolean oldHasStarted() {
@@ -203,7 +225,7 @@ class SharedDatabaseIT {
         try {
             boolean alive = oldJvms.getLast().process().isAlive();
             String log = Files.readString(oldJvms.getLast().log());
-            assertThat(alive).as("release 0.2 runs:%n%s", log).isTrue();
+            assertThat(alive).as("the release runs:%n%s", log).isTrue();
             return log;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -9,7 +9,6 @@ import dev.pando.tools.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,19 +16,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// The entities, answers, timers, messages, actions and jobs that releases 0.3 and 0.4 have stored. The programs that
+/// The entities, answers, timers, messages, actions, jobs and manifests that releases have stored. The programs that
 /// wrote them also check them. They are resources, because their class names are part of the data.
 @Execution(ExecutionMode.CONCURRENT)
 final class StoredEntitiesIT {
 
     private static final String ENTITIES = "src/test/resources/514a3a83/StoredEntities.java.txt";
     private static final String JOBS = "src/test/resources/64e729c3/StoredJobs.java.txt";
+    private static final String BUILDS = "src/test/resources/7d67307a/StoredBuilds.java.txt";
 
     @TempDir
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"64e729c3/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
+    @CsvSource({"64e729c3/entities," + ENTITIES, "7d67307a/builds," + BUILDS})
     @Tag("quick")
     void openWholeOnSqlite(String name, String program) throws Exception {
         Path data = StoredData.copy(name, folder.resolve("data"));
@@ -37,13 +37,19 @@ final class StoredEntitiesIT {
         assertThat(run(Build.TODAY, program, "check", data.toString())).contains("right");
     }
 
-    @Test
-    void thoseOfRelease03OpenWholeOnSqlite() throws Exception {
-        openWholeOnSqlite("514a3a83/entities", ENTITIES);
+    @ParameterizedTest
+    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
+    void olderOnesOpenWholeOnSqlite(String name, String program) throws Exception {
+        openWholeOnSqlite(name, program);
     }
 
     @ParameterizedTest
-    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
+    @CsvSource({
+        "514a3a83/entities," + ENTITIES,
+        "64e729c3/entities," + ENTITIES,
+        "64e729c3/jobs," + JOBS,
+        "7d67307a/builds," + BUILDS
+    })
     void openWholeOnPostgres(String name, String program) throws Exception {
         String url = StoredData.restore(name + ".postgresql.sql");
 
@@ -52,15 +58,16 @@ final class StoredEntitiesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {ENTITIES, JOBS})
-    void aRollbackToRelease04LosesNothingThatTodaysBuildHasStored(String program) throws Exception {
-        rollBack(Build.RELEASE_04, program);
+    @ValueSource(strings = {ENTITIES, JOBS, BUILDS})
+    void aRollbackToThePreviousReleaseLosesNothingThatTodaysBuildHasStored(String program) throws Exception {
+        rollBack(Build.PREVIOUS, program);
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"RELEASE_03," + ENTITIES, "RELEASE_04," + ENTITIES, "RELEASE_04," + JOBS})
     @Tag("thorough")
-    void aRollbackToRelease03LosesNothingThatTodaysBuildHasStored() throws Exception {
-        rollBack(Build.RELEASE_03, ENTITIES);
+    void aRollbackToAnOlderReleaseLosesNothingThatTodaysBuildHasStored(Build release, String program) throws Exception {
+        rollBack(release, program);
     }
 
     private void rollBack(Build release, String program) throws IOException, InterruptedException {
