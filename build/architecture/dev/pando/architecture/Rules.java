@@ -37,7 +37,8 @@ public final class Rules {
     private static final DescribedPredicate<JavaClass> ACCESSORS = DescribedPredicate.describe(
             "an accessor",
             type -> type.getName()
-                    .matches("dev\\.pando\\.(core\\.internal\\.(Core|Wire)|cluster\\.internal\\.Topic)Access(\\$.*)?"));
+                    .matches("dev\\.pando\\.(core\\.internal\\.(Core|Process|Wire)|cluster\\.internal\\.Topic"
+                            + "|horde\\.internal\\.Supervisor)Access(\\$.*)?"));
 
     public static final ArchRule BARE_CORE = classes()
             .should()

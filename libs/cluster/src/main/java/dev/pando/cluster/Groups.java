@@ -28,6 +28,7 @@ import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Payload;
 import java.time.Duration;
 import java.util.Collection;
@@ -208,7 +209,8 @@ public final class Groups implements Supervisable {
 
     /// Sends a message to each member of a group, as [Node#send] does. A process that has joined twice gets it
     /// twice. Delivery is not guaranteed: a local member is skipped if its bounded mailbox stays full, and a remote
-    /// one if its mailbox is full.
+    /// one if its mailbox is full. The caller waits up to 5 seconds for local members. A member that has let that
+    /// time pass is skipped at once until it takes a message.
     ///
     /// Each other node gets one copy, and hands it to the processes that are members there when it arrives. A
     /// later message of the caller to one of them does not overtake it. A node of release 0.2 or older gets one
@@ -221,16 +223,18 @@ public final class Groups implements Supervisable {
         requireNonNull(message, "message");
         GroupMembers members = table.members(group);
         List<Pid> local = members.only(node.name());
+        Object identified = fanOut.nextId().attachTo(message);
         // Remote members come first, so that a message that is not serializable fails before any member gets it.
-        for (NodeName older : fanOut.send(members.nodes(), group, message)) {
-            send(members.only(older), message);
+        for (NodeName older : fanOut.send(members.nodes(), group, identified)) {
+            members.only(older).forEach(pid -> node.send(pid, message));
         }
-        return members.size() - local.size() + send(local, message);
+        return members.size() - local.size() + ProcessAccess.get().broadcast(node, local, identified);
     }
 
     /// As [#broadcast], to the members on this node only.
     public int broadcastLocally(Object group, Object message) {
-        return send(localMembers(group), message);
+        // Without an id: a member that has moved to another node gets no second copy there.
+        return ProcessAccess.get().broadcast(node, localMembers(group), requireNonNull(message, "message"));
     }
 
     /// Hands another node's broadcast to the local members, and returns how many mailboxes were full.
@@ -242,28 +246,6 @@ public final class Groups implements Supervisable {
             }
         }
         return full;
-    }
-
-    private int send(List<Pid> members, Object message) {
-        int sent = 0;
-        for (Pid pid : members) {
-            if (send(pid, message)) {
-                sent++;
-            }
-        }
-        return sent;
-    }
-
-    private boolean send(Pid pid, Object message) {
-        try {
-            node.send(pid, message);
-            return true;
-        } catch (ExitException e) {
-            if (e.reason() instanceof ExitReason.Overloaded) {
-                return false;
-            }
-            throw e;
-        }
     }
 
     // ---- monitoring

@@ -19,6 +19,10 @@ final class Answers {
     /// because an [Exported] does not carry the callers' deadlines.
     private static final Duration RETENTION_AFTER_MOVE = Duration.ofMinutes(1);
 
+    /// The failure of a call whose deferred reply was still due when its server moved. No router retries it.
+    static final ExitReason ABANDONED = ExitReason.Other.of(
+            "the server has moved or restarted before it sent its deferred reply; it has handled the request");
+
     private final LocalProcess self;
     private final boolean durable;
     private final ReplyCache cache;
@@ -83,6 +87,10 @@ final class Answers {
             call.join(request);
             return;
         }
+        if (answer instanceof ReplySlot.Failure(ExitReason reason)) {
+            self.node.calls().fail(request, reason);
+            return;
+        }
         try {
             Object value = answer instanceof StoredAnswer.Encoded encoded ? encoded.decode(self.node) : answer;
             self.node.calls().reply(request, value);
@@ -143,7 +151,8 @@ final class Answers {
     }
 
     /// The cached answers, for the server that replaces this one after a move. That server keeps only the last
-    /// ones, as [AnswerRetention#RECENT], so the answers that have this retention now are exported last.
+    /// ones, as [AnswerRetention#RECENT], so the answers that have this retention now are exported last. A pending
+    /// answer becomes the failure [#ABANDONED].
     List<Exported.Answered> export() {
         cache.sweep(now());
         List<ReplyCache.Entry> entries = new ArrayList<>(cache.entries());
@@ -151,9 +160,8 @@ final class Answers {
         List<Exported.Answered> answered = new ArrayList<>();
         for (ReplyCache.Entry entry : entries) {
             Object answer = entry.answer instanceof OpenCall call ? call.outcome() : entry.answer;
-            if (answer != null && !(answer instanceof ReplySlot.Failure)) {
-                answered.add(new Exported.Answered(entry.id(), new Payload(answer)));
-            }
+            answered.add(new Exported.Answered(
+                    entry.id(), new Payload(answer == null ? new ReplySlot.Failure(ABANDONED) : answer)));
         }
         return answered;
     }

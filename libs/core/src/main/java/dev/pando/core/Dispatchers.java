@@ -1,8 +1,12 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess.Broadcast;
+import dev.pando.core.internal.ProcessAccess.BroadcastId;
 import dev.pando.core.spi.Tracing;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -46,8 +50,12 @@ public final class Dispatchers {
     /// Sends a message to a dispatcher of another node, which must have [Feature#FAN_OUT]. Blocks and fails as
     /// [Node#send] does.
     public void send(NodeName to, Name dispatcher, Object key, Object message) {
-        Payload payload = distribution.payload(to, Traced.now(message));
-        distribution.deliverSignal(to, dispatcher, new RemoteSignal.Dispatch(dispatcher, new Payload(key), payload));
+        BroadcastId id = message instanceof Broadcast broadcast ? broadcast.id() : BroadcastId.NONE;
+        Payload payload = distribution.payload(to, Traced.now(TimerMessage.unwrap(message)));
+        distribution.deliverSignal(
+                to,
+                dispatcher,
+                new RemoteSignal.Dispatch(dispatcher, new Payload(key), payload, id.source(), id.number()));
     }
 
     /// Puts a message into the mailbox of a local process, if that is alive. Never blocks.
@@ -58,11 +66,52 @@ public final class Dispatchers {
         if (process == null) {
             return true;
         }
-        if (process.isFull() && !(message instanceof Signal)) {
+        if (isFullFor(process, message)) {
             return false;
         }
-        process.deliver(Traced.now(message));
+        deliver(process, message);
         return true;
+    }
+
+    /// A plain [Signal] is exempt from the bound, but one inside a [Broadcast] is not.
+    private static boolean isFullFor(LocalProcess process, Object message) {
+        return process.isFull() && !(message instanceof Signal);
+    }
+
+    /// Only a server that can move needs the id of a broadcast.
+    private static void deliver(LocalProcess process, Object message) {
+        Object plain = TimerMessage.unwrap(message);
+        boolean canMove = process.behaviour instanceof Handoff && !process.isPlain();
+        process.deliver(Traced.with(Traced.contextOf(plain), canMove ? message : plain));
+    }
+
+    /// See [dev.pando.core.internal.ProcessAccess#broadcast]. Receivers with room come first, and those that take no
+    /// message meanwhile share one timeout.
+    int broadcast(List<Pid> receivers, Object message) {
+        record Full(LocalProcess process, MailboxBound bound, int taken) {}
+        List<Full> full = new ArrayList<>();
+        for (Pid pid : receivers) {
+            LocalProcess process = node.here(pid);
+            if (process == null) {
+                continue;
+            }
+            if (process.bound != null && isFullFor(process, message)) {
+                full.add(new Full(process, process.bound, process.mailbox.takenCount()));
+            } else {
+                deliver(process, message);
+            }
+        }
+        int sent = receivers.size();
+        long shared = node.deadline(Node.CALL);
+        for (Full one : full) {
+            long deadline = one.process().mailbox.takenCount() == one.taken() ? shared : node.deadline(Node.CALL);
+            if (one.bound().awaitUnlessStalled(one.process(), deadline)) {
+                deliver(one.process(), message);
+            } else {
+                sent--;
+            }
+        }
+        return sent;
     }
 
     /// Hands a signal from another node to its dispatcher. The result is that of [Dispatcher#dispatch].
@@ -72,12 +121,13 @@ public final class Dispatchers {
             return 0;
         }
         Object key = signal.key().value();
+        var id = new BroadcastId(signal.source(), signal.number());
         Object item = Traced.received(signal.message().value());
         if (!(item instanceof Traced traced)) {
-            return dispatcher.dispatch(key, item);
+            return dispatcher.dispatch(key, id.attachTo(item));
         }
         int[] missed = new int[1];
-        Tracing.Work<RuntimeException> work = () -> missed[0] = dispatcher.dispatch(key, traced.item());
+        Tracing.Work<RuntimeException> work = () -> missed[0] = dispatcher.dispatch(key, id.attachTo(traced.item()));
         traced.context().run(work);
         return missed[0];
     }

@@ -1,5 +1,6 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,9 @@ final class GenServerLoop<M, S> implements Loop {
     private final GenServer<M, S> server;
     private final Class<M> protocol;
     private final LocalProcess self;
+    /// Null unless the server is a [Handoff].
+    private final @Nullable StateTransfer<S> transfer;
+
     private @Nullable S state;
     private @Nullable Answers answers;
     private @Nullable DurableState<S> durable;
@@ -38,14 +42,15 @@ final class GenServerLoop<M, S> implements Loop {
         this.server = server;
         this.protocol = protocol;
         this.self = self;
+        this.transfer = server instanceof Handoff<?, ?> handoff ? new StateTransfer<>(handoff, self) : null;
     }
 
     @Override
     public void begin() throws Exception {
         if (server instanceof DurableServer<M, S> durableServer) {
             beginDurable(durableServer);
-        } else if (server instanceof Handoff<?, ?>) {
-            beginMovable();
+        } else if (transfer != null) {
+            beginMovable(transfer);
         } else {
             state = server.init();
         }
@@ -67,19 +72,42 @@ final class GenServerLoop<M, S> implements Loop {
         state = made.begin(opened.content());
     }
 
-    private void beginMovable() throws Exception {
+    private void beginMovable(StateTransfer<S> movable) throws Exception {
         Object inherited = self.mailbox.poll(Inheritance.class::isInstance);
-        state = inherited instanceof Inheritance.Of(Exported exported)
-                ? transfer().restore(exported, answers())
-                : server.init();
+        if (inherited instanceof Inheritance.Of(Exported exported)) {
+            state = movable.restore(exported, answers());
+        } else {
+            state = server.init();
+            self.node.runner().handoffWarnings.initialized(self, state);
+        }
         if (inherited instanceof Inheritance.Lost(ExitReason reason)) {
-            handle(new StateLost(reason));
+            dispatch(new StateLost(reason));
         }
     }
 
     @Override
-    @SuppressWarnings("NullAway") // a state may be null, as in the type of the server
     public void handle(Object item) throws Exception {
+        if (transfer == null) {
+            dispatch(item);
+            return;
+        }
+        List<?> admitted = transfer.broadcasts.admit(item);
+        dispatchAll(admitted == null ? List.of(item) : admitted);
+    }
+
+    /// Handles items as if each came from the mailbox.
+    private void dispatchAll(List<?> items) throws Exception {
+        for (Object item : items) {
+            for (Object next = self.takeContinuation(); next != null; next = self.takeContinuation()) {
+                dispatch(TimerMessage.unwrap(next));
+            }
+            dispatch(item);
+            suspendIfUrgent();
+        }
+    }
+
+    @SuppressWarnings("NullAway") // a state may be null, as in the type of the server
+    private void dispatch(Object item) throws Exception {
         if (suspension != null) {
             suspended(suspension, item);
             return;
@@ -120,6 +148,7 @@ final class GenServerLoop<M, S> implements Loop {
             }
             case Passivation.Order order -> passivate(order, before);
             case TimerMessage(Object message) -> step(message, before);
+            case ProcessAccess.Broadcast broadcast -> step(broadcast.message(), before);
             case DurableState.Due _
             when durable != null -> {
                 durable.due();
@@ -309,7 +338,11 @@ final class GenServerLoop<M, S> implements Loop {
     }
 
     /// The reason that the caller of an unanswered request gets after the server has ended.
-    ExitReason unanswered(Request request, ExitReason end) {
+    ExitReason unanswered(Request request, ExitReason exit) {
+        // A linked server has moved. Its successor must not get the calls of this one.
+        boolean isMoveOfAnother =
+                exit instanceof ExitReason.Moved && self.exitRequest().isPresent();
+        ExitReason end = isMoveOfAnother ? ExitReason.shutdown() : exit;
         Ref id = request.id();
         if (id != null && id.equals(currentId)) {
             return Objects.requireNonNullElse(currentFailure, end);
@@ -367,25 +400,58 @@ final class GenServerLoop<M, S> implements Loop {
 
     // ---- moving to another node
 
-    private StateTransfer<S> transfer() {
-        return new StateTransfer<>(server, self);
+    /// Lets an order overtake the messages in the mailbox. Any thread may call this.
+    void expedite(HandOver.Order.Suspend order) {
+        if (transfer != null) {
+            transfer.urgent.set(order);
+        }
+    }
+
+    /// The process that has replaced this server. Any thread may call this.
+    Optional<Pid> successor() {
+        return Optional.ofNullable(transfer == null ? null : transfer.successor);
+    }
+
+    private void suspendIfUrgent() throws Exception {
+        HandOver.Order.Suspend order = transfer == null ? null : transfer.urgent.get();
+        if (order == null || suspension != null || self.hasContinuation()) {
+            return;
+        }
+        // The supervisor counts the states that it has sent for merging as part of the exported one.
+        for (Object merge = pollMerge(); merge != null; merge = pollMerge()) {
+            dispatch(merge);
+        }
+        dispatch(order);
+    }
+
+    private @Nullable Object pollMerge() {
+        return self.mailbox.poll(HandOver.Order.Merge.class::isInstance);
     }
 
     private void handOver(HandOver.Order order, S current) {
         switch (order) {
-            case HandOver.Order.Suspend(Ref id, Pid asking) -> {
-                HandOver.Outcome outcome = transfer().export(current, answers);
-                if (outcome instanceof HandOver.Outcome.Taken) {
-                    suspension = Suspension.begin(id, server, self);
-                }
-                self.node.send(asking, new HandOver.Suspended(self.pid, id, outcome));
-            }
-            case HandOver.Order.Merge(Exported other) -> state = transfer().merge(current, other, this::answers);
+            case HandOver.Order.Suspend suspend -> suspend(suspend, current);
+            case HandOver.Order.Merge(Exported other) ->
+                state = transfer == null ? current : transfer.merge(current, other, answers());
             case HandOver.Order.Resume _, HandOver.Order.Release _ -> {}
         }
     }
 
-    @SuppressWarnings("NullAway") // as in `handle`
+    private void suspend(HandOver.Order.Suspend order, S current) {
+        HandOver.Outcome outcome;
+        if (transfer == null) {
+            outcome = new HandOver.Outcome.Refused(ExitReason.NotAccepted.of(server.getClass(), Handoff.class));
+        } else {
+            transfer.urgent.compareAndSet(order, null);
+            outcome = transfer.export(order, current, answers);
+            if (suspension == null && (outcome instanceof HandOver.Outcome.Taken || order.isBeforeStop())) {
+                suspension = Suspension.begin(order, server, self, transfer);
+            }
+        }
+        self.node.send(order.asking(), new HandOver.Suspended(self.pid, order.id(), outcome));
+    }
+
+    @SuppressWarnings("NullAway") // as in `dispatch`
     private void suspended(Suspension<S> since, Object item) throws Exception {
         switch (item) {
             case Request request
@@ -394,10 +460,10 @@ final class GenServerLoop<M, S> implements Loop {
             when since.isPending(id) -> {
                 List<Object> deferred = since.resume();
                 suspension = null;
-                for (Object each : deferred) {
-                    handle(each);
-                }
+                dispatchAll(deferred);
             }
+            case HandOver.Order.Suspend order
+            when order.isBeforeStop() && !since.hasMoved() && !since.isPending(order.id()) -> suspend(order, state);
             case HandOver.Order.Release(Ref id, Pid successor)
             when since.isPending(id) -> {
                 since.release(successor, state);
@@ -410,7 +476,7 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
-    @SuppressWarnings("NullAway") // as in `handle`
+    @SuppressWarnings("NullAway") // as in `dispatch`
     private void stopSuspended(Suspension<S> since, ExitReason reason) throws Exception {
         since.exitIfMoved();
         terminate(reason, state);

@@ -1,6 +1,8 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess.Export;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Lets a distributed supervisor replace a local server by another process. The server itself implements
@@ -18,7 +20,17 @@ public final class HandOver {
     /// A command from the runtime to the loop of a server.
     sealed interface Order {
 
-        record Suspend(Ref id, Pid asking) implements Order {}
+        /// @param when empty to export as [Export#AFTER_REPLIES] does, but without serializing
+        record Suspend(Ref id, Pid asking, Optional<Export> when) implements Order {
+
+            boolean isUrgent() {
+                return when.isPresent() && when.get() != Export.AFTER_REPLIES;
+            }
+
+            boolean isBeforeStop() {
+                return when.isPresent() && when.get() == Export.BEFORE_STOP;
+            }
+        }
 
         record Resume(Ref id) implements Order {}
 
@@ -90,7 +102,7 @@ public final class HandOver {
     /// @param id identifies this suspension, see [Node#newRef]
     /// @param asking the process that receives [Suspended]
     public static void suspend(Node node, Pid server, Ref id, Pid asking) {
-        node.deliverHere(server, new Order.Suspend(id, asking));
+        node.deliverHere(server, new Order.Suspend(id, asking, Optional.empty()));
     }
 
     /// Cancels a suspension, whether it was answered or not. Does nothing if the server's suspension has another

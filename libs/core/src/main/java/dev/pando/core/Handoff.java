@@ -19,8 +19,12 @@ package dev.pando.core;
 /// The runtime exports the state between two messages. From then on the process handles no message. Later messages
 /// go to its successor. If the move fails, the process handles them itself.
 ///
-/// The move transfers only the state and the answers to requests with an id ([Node#callOnce]). Set up names,
-/// links, monitors and timers again in [#restore]. Unhandled timer messages are dropped.
+/// A move waits up to 2 seconds for the server's mailbox and its deferred replies. A call that is still unanswered
+/// then fails with an [ExitReason.Other], and its request never runs again.
+///
+/// The move transfers only the state and the answers to requests with an id ([Node#callOnce]). The successor can
+/// change the state's lists, sets and maps. Set up names, subscriptions, links, monitors and timers again in
+/// [#restore]. Unhandled timer messages are dropped.
 ///
 /// The process releases its names in cluster-wide registries once its state is exported, so that `restore` can claim
 /// them. If the move fails, it claims them again, with new tokens, before it handles the next message.

@@ -260,7 +260,9 @@ final class LocalProcess extends ProcessExecution {
     }
 
     private boolean isFatal(Pid from, ExitReason reason) {
-        return !(reason instanceof ExitReason.Normal) || from.equals(pid);
+        // The move of one worker must not erase the state of another.
+        boolean isPeerMove = reason instanceof ExitReason.Moved && behaviour instanceof Handoff && !isParent(from);
+        return !(reason instanceof ExitReason.Normal || isPeerMove) || from.equals(pid);
     }
 
     /// Closes the process now, and requests its body to exit. The body may keep running for a while.
@@ -475,10 +477,7 @@ final class LocalProcess extends ProcessExecution {
 
     /// Whether this server has a deferred reply to give, or a link or monitor that may still fire.
     synchronized boolean awaitsSomething() {
-        return mailbox.length() > 0
-                || awaitsIdle()
-                || (timers != null && !timers.isEmpty())
-                || (relations != null && relations.awaitsSomething());
+        return mailbox.length() > 0 || hasTimers() || (relations != null && relations.awaitsSomething());
     }
 
     private Relations makeRelations() {
@@ -524,6 +523,11 @@ final class LocalProcess extends ProcessExecution {
         return holdings == null ? List.of() : holdings.keys();
     }
 
+    /// Whether a worker has a subscription, a membership or a registry key. Its first key is only its id.
+    boolean hasRegistrations() {
+        return heldKeys().size() > 1;
+    }
+
     synchronized Token token(Object key) {
         Token token = holdings == null ? null : holdings.token(key);
         if (token == null) {
@@ -562,6 +566,10 @@ final class LocalProcess extends ProcessExecution {
             messages.add(unwrap(item));
         }
         return messages;
+    }
+
+    synchronized boolean hasTimers() {
+        return awaitsIdle() || (timers != null && !timers.isEmpty());
     }
 
     private synchronized List<ProcessTimer> pendingTimers() {

@@ -3,6 +3,7 @@ package dev.pando.core;
 import dev.pando.core.internal.Mailbox;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Limits the length of one mailbox: senders on this node wait here while it is full.
@@ -14,6 +15,8 @@ final class MailboxBound {
     private final Mailbox mailbox;
     private final int max;
     private final Deque<Thread> waiting = new ArrayDeque<>();
+    /// How many messages the receiver had taken when a broadcast last timed out.
+    private volatile OptionalInt stalledAt = OptionalInt.empty();
 
     MailboxBound(Mailbox mailbox, int max) {
         this.mailbox = mailbox;
@@ -49,6 +52,16 @@ final class MailboxBound {
                 sender.disarmTimer(deadlineNanos);
             }
         }
+    }
+
+    /// As [#await], but fails at once if the receiver has taken no message since this method last timed out.
+    boolean awaitUnlessStalled(LocalProcess receiver, long deadlineNanos) {
+        OptionalInt taken = OptionalInt.of(mailbox.takenCount());
+        if (!taken.equals(stalledAt) && await(receiver, deadlineNanos)) {
+            return true;
+        }
+        stalledAt = taken;
+        return false;
     }
 
     private static void park(Node node, @Nullable LocalProcess sender, long deadlineNanos) {

@@ -3,6 +3,7 @@ package dev.pando.core;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.internal.CrashHistory;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessTable;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Transport;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// All methods are thread-safe. Inside a process use [Self] instead: its waits end when the process must exit.
 public final class Node implements AutoCloseable {
+
+    static {
+        ProcessAccess.register(new ProcessInternals());
+    }
 
     /// Waits without a limit.
     public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE / 4_000_000_000L);

@@ -163,6 +163,16 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         continuation = message;
     }
 
+    final @Nullable Object takeContinuation() {
+        Object next = continuation;
+        continuation = null;
+        return next;
+    }
+
+    final boolean hasContinuation() {
+        return continuation != null;
+    }
+
     /// Makes [#takeNext] return [Idle] when no message has come until then.
     final void idleUntil(long deadlineNanos) {
         idleNanos = deadlineNanos;

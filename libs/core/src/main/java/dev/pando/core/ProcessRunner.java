@@ -24,6 +24,7 @@ final class ProcessRunner {
     private final ProcessTable<LocalProcess> processes;
     private final ConcurrentHashMap<Class<?>, Class<?>> protocolsOfServers = new ConcurrentHashMap<>();
     private final AtomicInteger leftovers = new AtomicInteger();
+    final HandoffWarnings handoffWarnings = new HandoffWarnings();
 
     ProcessRunner(Node node, ProcessTable<LocalProcess> processes) {
         this.node = node;

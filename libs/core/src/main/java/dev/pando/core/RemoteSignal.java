@@ -74,6 +74,8 @@ sealed interface RemoteSignal {
     record Ended(Ref ref, Pid watcher, ExitReason reason) implements RemoteSignal {}
 
     /// One message for many receivers, which a dispatcher finds by the key; see [Dispatchers].
+    ///
+    /// @param source with `number`, the id of a broadcast; both are 0 without one, and from release 0.5 or earlier
     @Requires(Feature.FAN_OUT)
-    record Dispatch(Name to, Payload key, Payload message) implements RemoteSignal {}
+    record Dispatch(Name to, Payload key, Payload message, long source, long number) implements RemoteSignal {}
 }

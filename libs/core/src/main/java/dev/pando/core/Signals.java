@@ -43,6 +43,16 @@ final class Signals {
         LocalProcess process = node.here(to);
         if (process == null || !process.addLink(from)) {
             exitByLink(to, from, new ExitReason.NoProcess(to.toString()));
+        } else if (process.loop() instanceof GenServerLoop<?, ?> loop) {
+            loop.successor().ifPresent(next -> moved(process, from, next));
+        }
+    }
+
+    /// Ends a link between a server that has moved and a process of another node. If the link stayed for as long as the
+    /// server forwards messages, the shutdown of this node would break it like a crash.
+    void moved(LocalProcess server, Pid linked, Pid successor) {
+        if (!node.isOurs(linked) && server.removeLink(linked)) {
+            exitByLink(server.pid, linked, new ExitReason.Moved(successor));
         }
     }
 

@@ -1,42 +1,49 @@
 package dev.pando.core;
 
-import static java.util.Objects.requireNonNull;
-
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
+/// Exports, restores and merges the state of a server through its [Handoff], together with its cached answers.
+/// Only the server's own process uses it, except where a member says otherwise.
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Exports, restores and merges the state of a server through its [Handoff], together with its cached answers.
-/// Only the server's own process uses it.
 final class StateTransfer<S> {
 
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);
 
-    private final GenServer<?, S> server;
     private final LocalProcess self;
-    private final @Nullable Handoff<S, Object> handoff;
+    private final Handoff<S, Object> handoff;
+    final BroadcastFilter broadcasts;
+
+    /// The order that overtakes the messages in the mailbox. Any thread may set it.
+    final AtomicReference<HandOver.Order.@Nullable Suspend> urgent = new AtomicReference<>();
+
+    /// Set once the server has moved. Any thread may read it.
+    volatile @Nullable Pid successor;
 
     @SuppressWarnings("unchecked") // a mismatch of the types fails when the state is passed
-    StateTransfer(GenServer<?, S> server, LocalProcess self) {
-        this.server = server;
+    StateTransfer(Handoff<?, ?> handoff, LocalProcess self) {
         this.self = self;
-        this.handoff = server instanceof Handoff<?, ?> movable ? (Handoff<S, Object>) movable : null;
+        this.handoff = (Handoff<S, Object>) handoff;
+        this.broadcasts = new BroadcastFilter(self);
     }
 
-    HandOver.Outcome export(S state, @Nullable Answers answers) {
-        if (handoff == null) {
-            return new HandOver.Outcome.Refused(ExitReason.NotAccepted.of(server.getClass(), Handoff.class));
-        }
-        if (self.hasOpen() || (answers != null && answers.areOwed())) {
+    HandOver.Outcome export(HandOver.Order.Suspend order, S state, @Nullable Answers answers) {
+        if (!order.isUrgent() && (self.hasOpen() || (answers != null && answers.areOwed()))) {
             return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has calls open", 0));
         }
         try {
+            Object exported = handoff.export(state);
             List<Exported.Answered> given = answers == null ? List.of() : answers.export();
             return new HandOver.Outcome.Taken(
-                    new Exported(new Payload(handoff.export(state)), handoff.version(), given));
+                    order.when().isPresent()
+                            ? pack(exported, given)
+                            : PackedState.plain(exported, handoff.version(), given));
         } catch (Exception | Error e) {
             // Debug level is enough: the supervisor that asked for the state logs what follows from the failure.
             log.debug("{} could not export its state", self, e);
@@ -44,22 +51,52 @@ final class StateTransfer<S> {
         }
     }
 
+    private Exported pack(Object state, List<Exported.Answered> given) {
+        var packed = new PackedState(
+                self.node.encode(state),
+                given.stream().map(one -> PackedState.Answer.of(self.node, one)).toList(),
+                self.hasRegistrations() ? Optional.of(self.pid) : Optional.empty(),
+                broadcasts.export());
+        return new Exported(new Payload(packed), handoff.version(), List.of());
+    }
+
     S restore(Exported exported, Answers answers) throws Exception {
-        answers.restore(exported.answers());
-        return requireNonNull(handoff).restore(exported.state().value(), exported.version());
+        if (exported.state().value() instanceof PackedState packed) {
+            packed.subscriber().ifPresent(predecessor -> broadcasts.restore(predecessor, packed.broadcasts()));
+        }
+        answers.restore(answersIn(exported));
+        return handoff.restore(stateIn(exported), exported.version());
     }
 
     /// Returns the merged state, or the unchanged one if the merge fails.
-    S merge(S state, Exported other, Supplier<Answers> answers) {
-        if (handoff == null) {
-            return state;
-        }
+    S merge(S state, Exported other, Answers answers) {
         try {
-            S merged = handoff.merge(state, other.state().value(), other.version());
-            answers.get().restore(other.answers());
+            S merged = handoff.merge(state, stateIn(other), other.version());
+            answers.restore(answersIn(other));
             return merged;
         } catch (Exception | Error e) {
             log.error("{} could not merge the state of another copy of it, which is lost", self, e);
+            return state;
+        }
+    }
+
+    private List<Exported.Answered> answersIn(Exported exported) {
+        return exported.state().value() instanceof PackedState packed
+                ? packed.unpackAnswers(self.node)
+                : exported.answers();
+    }
+
+    /// The exported state, with collections that the server can change in place.
+    private Object stateIn(Exported exported) {
+        Object state = exported.state().value();
+        if (state instanceof PackedState packed) {
+            return WireAccess.get().decodeModifiable(self.node.codec(), packed.state());
+        }
+        try {
+            // Release 0.5 sends the state as part of a message, whose collections are unmodifiable.
+            return WireAccess.get().decodeModifiable(self.node.codec(), self.node.encode(state));
+        } catch (WireException _) {
+            // The state has never left this node, so it has its own collections.
             return state;
         }
     }

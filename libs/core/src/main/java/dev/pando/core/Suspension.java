@@ -1,9 +1,10 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.WireException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,9 +19,10 @@ final class Suspension<S> {
     private final LocalProcess self;
     private final ReleasedNames names;
     private final List<Object> deferred = new ArrayList<>();
-    private @Nullable Pid successor;
+    private final StateTransfer<S> transfer;
 
-    private Suspension(Ref id, GenServer<?, S> server, LocalProcess self) {
+    private Suspension(Ref id, GenServer<?, S> server, LocalProcess self, StateTransfer<S> transfer) {
+        this.transfer = transfer;
         this.id = id;
         this.server = server;
         this.self = self;
@@ -28,27 +30,32 @@ final class Suspension<S> {
     }
 
     /// Releases the server's cluster-wide names, so that its successor can claim them.
-    static <S> Suspension<S> begin(Ref id, GenServer<?, S> server, LocalProcess self) {
-        Suspension<S> suspension = new Suspension<>(id, server, self);
-        suspension.names.release();
+    static <S> Suspension<S> begin(
+            HandOver.Order.Suspend order, GenServer<?, S> server, LocalProcess self, StateTransfer<S> transfer) {
+        Suspension<S> suspension = new Suspension<>(order.id(), server, self, transfer);
+        if (!order.isBeforeStop()) {
+            suspension.names.release();
+        }
         return suspension;
     }
 
     boolean hasMoved() {
-        return successor != null;
+        return transfer.successor != null;
     }
 
     /// Whether this is the suspension with that id, and its move is still undecided.
     boolean isPending(Ref asked) {
-        return successor == null && id.equals(asked);
+        return !hasMoved() && id.equals(asked);
     }
 
     /// Keeps an item until the move is decided, or forwards it if the server has moved.
     void defer(Object item) {
         switch (item) {
-            case HandOver.Order.Resume _, HandOver.Order.Release _ -> {}
+            case HandOver.Order.Resume(Ref cancelled) -> cancel(cancelled);
+            case HandOver.Order.Release _ -> {}
             case Passivation.Order order -> Passivation.answer(self, order, false);
             default -> {
+                Pid successor = transfer.successor;
                 if (successor != null) {
                     forward(successor, item);
                 } else {
@@ -62,28 +69,43 @@ final class Suspension<S> {
         }
     }
 
+    /// A supervisor may ask several times for one move, and an urgent order overtakes those of earlier moves. None of
+    /// them may suspend the server after its move was cancelled.
+    private void cancel(Ref move) {
+        deferred.removeIf(item ->
+                item instanceof HandOver.Order.Suspend order && order.id().equals(move));
+        transfer.urgent.updateAndGet(order -> order != null && order.id().equals(move) ? null : order);
+    }
+
     /// Ends a failed move: claims the names again, and returns the deferred items.
     List<Object> resume() {
+        cancel(id);
         names.reclaim();
         return deferred;
     }
 
     /// Ends a successful move. The process stays for [HandOver#REDIRECT_PERIOD] to forward late messages.
     void release(Pid next, S state) {
-        successor = next;
+        transfer.successor = next;
+        // First, because the node may close before a slow `terminate` returns.
+        deferred.forEach(item -> forward(next, item));
+        deferred.clear();
         try {
             server.terminate(new ExitReason.Moved(next), state);
         } catch (Exception | Error e) {
             log.error("{} has moved to {}, but its terminate has failed on the old node", self, next, e);
         }
-        deferred.forEach(item -> forward(next, item));
-        deferred.clear();
+
+        Relations.Snapshot relations = self.relations();
+        relations.open().forEach(request -> self.node.calls().fail(request, Answers.ABANDONED));
+        relations.links().forEach(linked -> self.node.signals().moved(self, linked, next));
         self.cancelOwnTimers();
         ProcessTimer.own(self, HandOver.REDIRECT_PERIOD, new StopRequest(new ExitReason.Moved(next)));
     }
 
     /// Exits with `Moved` if the server has moved. Its `terminate` has run already in that case.
     void exitIfMoved() {
+        Pid successor = transfer.successor;
         if (successor != null) {
             throw new ExitException(new ExitReason.Moved(successor));
         }
@@ -93,17 +115,23 @@ final class Suspension<S> {
         switch (item) {
             case Request request -> self.node.calls().fail(request, new ExitReason.Moved(next));
             case Signal _, HandOver.Order _, TimerMessage _ -> {}
-            default -> {
-                try {
-                    self.node.send(next, item);
-                } catch (WireException e) {
-                    log.warn(
-                            "{} has moved, and a message for it is lost because it cannot be sent to {}: {}",
-                            self,
-                            next,
-                            e.getMessage());
-                }
-            }
+            case ProcessAccess.Broadcast broadcast
+            when self.node.understands(next.node(), Feature.PACKED_STATES) ->
+                send(next, BroadcastFilter.Forwarded.of(broadcast));
+            case ProcessAccess.Broadcast broadcast -> forward(next, broadcast.message());
+            default -> send(next, item);
+        }
+    }
+
+    private void send(Pid next, Object message) {
+        try {
+            self.node.send(next, message);
+        } catch (WireException e) {
+            log.warn(
+                    "{} has moved, and a message for it is lost because it cannot be sent to {}: {}",
+                    self,
+                    next,
+                    e.getMessage());
         }
     }
 }

@@ -1,12 +1,22 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess;
 /// Wraps a message from a server's own timer. Only servers that may move use it: the successor sets its own
 /// timers, so these messages are not forwarded.
+
 record TimerMessage(Object message) {
 
     /// The message inside a mailbox item.
     static Object unwrap(Object item) {
         Object sent = item instanceof Traced traced ? traced.item() : item;
-        return sent instanceof TimerMessage(Object message) ? message : sent;
+        if (sent instanceof TimerMessage(Object message)) {
+            return message;
+        }
+        if (sent instanceof ProcessAccess.Broadcast broadcast) {
+            return broadcast.message();
+        }
+        return sent instanceof BroadcastFilter.Forwarded forwarded
+                ? forwarded.message().value()
+                : sent;
     }
 }

@@ -38,6 +38,9 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
     /// Closes the subscription of a subscriber that is too slow.
     abstract void overflow();
 
+    /// Whether the backlog exceeds its limit now.
+    abstract boolean isBehind();
+
     /// Runs the action for a gap, as [#offer] delivers a message.
     abstract void gap(Runnable action, List<Runnable> ready);
 
@@ -123,7 +126,7 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
     /// Closes with `Overloaded`, and logs that.
     ///
     /// @return `false` if it was closed already
-    final boolean closeAsTooSlow(String why) {
+    boolean closeAsTooSlow(String why) {
         String text = "a subscriber of topic '" + topic + "' is too slow: " + why;
         boolean closed = close(new ExitReason.Overloaded(text, 0));
         if (closed) {

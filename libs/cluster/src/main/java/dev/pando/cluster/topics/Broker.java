@@ -6,6 +6,8 @@ import dev.pando.core.Dispatchers;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
+import dev.pando.core.internal.ProcessAccess.Broadcast;
+import dev.pando.core.internal.ProcessAccess.BroadcastId;
 import dev.pando.core.spi.Tracing;
 import dev.pando.core.wire.WireException;
 import java.util.Map;
@@ -128,25 +130,31 @@ final class Broker implements Dispatchers.Dispatcher {
 
     void publish(String topic, byte[] message) {
         requireRunning();
+        var published = new Published(topic, message, fanOut.nextId(), Tracing.here());
         // Other nodes come first, so that the reaction of a local subscriber cannot overtake the message. The nodes
         // that the fan-out skips have no topics.
-        fanOut.send(relay.send(cluster.nodes(), topic, message), topic, message);
-        deliver(topic, message);
+        fanOut.send(
+                relay.send(cluster.nodes(), published), topic, published.id().attachTo(message));
+        deliver(published);
     }
 
     @Override
-    public int dispatch(Object key, Object message) {
+    public int dispatch(Object key, Object received) {
+        BroadcastId id = received instanceof Broadcast broadcast ? broadcast.id() : BroadcastId.NONE;
+        Object message = received instanceof Broadcast broadcast ? broadcast.message() : received;
         if (key instanceof String topic && message instanceof byte[] bytes) {
-            deliver(topic, bytes);
+            deliver(new Published(topic, bytes, id, Tracing.here()));
         } else if (key instanceof RelayHeader header && message instanceof byte[] bytes) {
-            relay.receive(header, bytes);
+            relay.receive(header, bytes, id);
         }
         // A subscription reports its own overflow.
         return 0;
     }
 
     /// Local subscribers get a deserialized copy too, so that none sees what the publisher changes afterwards.
-    private void deliver(String topic, byte[] message) {
+    private void deliver(Published published) {
+        String topic = published.topic();
+        byte[] message = published.message();
         Subscribers subscribers = topics.get(topic);
         if (subscribers == null) {
             return;
@@ -156,7 +164,8 @@ final class Broker implements Dispatchers.Dispatcher {
             return;
         }
         try {
-            subscribers.deliver(new Delivery(serializer.read(message), message.length, Tracing.here()));
+            subscribers.deliver(
+                    new Delivery(serializer.read(message), message.length, published.id(), published.context()));
         } catch (WireException e) {
             warnings.warn("unreadable", "dropped a message of topic '" + topic + "': " + e.getMessage(), null);
             subscribers.gap();

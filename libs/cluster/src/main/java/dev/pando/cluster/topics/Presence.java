@@ -107,12 +107,12 @@ public final class Presence<V> {
     }
 
     /// As [#subscribe(Subscriber)] for a process of this node, until it ends. A server gets each [PresenceDiff] in
-    /// `handleInfo`, also when its mailbox is full.
+    /// `handleInfo`, also when its bounded mailbox is full. [Topic#backlogMax] limits how many may wait.
     ///
     /// @throws IllegalArgumentException when the process is on another node
     /// @throws dev.pando.core.ExitException with `NoProcess` if the process has ended
     public Subscription subscribe(Pid process) {
-        return watch(ProcessSubscription.of(broker, scope.topic(), PresenceDiff.class, process));
+        return watch(ProcessSubscription.of(broker, scope.topic(), PresenceDiff.class, process, backlogMax));
     }
 
     private Subscription watch(AbstractSubscription subscription) {

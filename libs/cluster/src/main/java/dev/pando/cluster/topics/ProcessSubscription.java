@@ -1,43 +1,100 @@
 package dev.pando.cluster.topics;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.Pid;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ProcessAccess.MailboxCounts;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Puts messages straight into the mailbox of a process, so that they keep their order with direct messages.
 final class ProcessSubscription extends AbstractSubscription {
 
+    /// A message in the mailbox. It is next once the process has taken `position` messages in all.
+    private record Waiting(int position, int bytes) {}
+
     private final Pid process;
     private final ProcessBinding binding;
-    private volatile boolean overflowed;
+    private final BacklogLimit limit;
+    /// Null while no message waits behind another one.
+    private @Nullable Deque<Waiting> backlog;
+    /// Why a message was refused.
+    private volatile @Nullable String overflowed;
 
-    private ProcessSubscription(Broker broker, String topic, Class<?> type, Pid process) {
+    private ProcessSubscription(Broker broker, String topic, Class<?> type, Pid process, int backlogMax) {
         super(broker, topic, type);
         this.process = process;
+        this.limit = new BacklogLimit(this, backlogMax);
         this.binding = new ProcessBinding(broker.node(), process);
     }
 
     /// A subscription that closes when the process ends.
-    static ProcessSubscription of(Broker broker, String topic, Class<?> type, Pid process) {
+    static ProcessSubscription of(Broker broker, String topic, Class<?> type, Pid process, int backlogMax) {
         broker.requireRunning();
-        ProcessSubscription subscription = new ProcessSubscription(broker, topic, type, process);
+        ProcessSubscription subscription = new ProcessSubscription(broker, topic, type, process, backlogMax);
         subscription.binding.bind(subscription::close);
         return subscription;
     }
 
     @Override
-    boolean offer(Delivery delivery, List<Runnable> ready) {
-        if (!isOpen() || overflowed || broker.node().dispatchers().offer(process, delivery.message())) {
+    synchronized boolean offer(Delivery delivery, List<Runnable> ready) {
+        if (!isOpen() || overflowed != null) {
             return true;
         }
-        overflowed = true;
-        return false;
+        if (!addToBacklog(delivery)) {
+            overflowed = BacklogLimit.OUT_OF_MEMORY;
+        } else if (!broker.node().dispatchers().offer(process, delivery.id().attachTo(delivery.message()))) {
+            overflowed = "the mailbox of " + process + " is full";
+        }
+        return overflowed == null;
+    }
+
+    private boolean addToBacklog(Delivery delivery) {
+        MailboxCounts mailbox = forgetTaken();
+        if (mailbox.waiting() == 0) {
+            return true;
+        }
+        Deque<Waiting> queue = backlog == null ? new ArrayDeque<>(4) : backlog;
+        backlog = queue;
+        return limit.add(delivery.bytes())
+                && queue.add(new Waiting(mailbox.taken() + mailbox.waiting(), delivery.bytes()));
+    }
+
+    /// The process does not report what it takes. The backlog only grows in [#offer], so a check there misses no time
+    /// below the limit.
+    private synchronized MailboxCounts forgetTaken() {
+        MailboxCounts mailbox = ProcessAccess.get().mailbox(broker.node(), process);
+        Deque<Waiting> queue = backlog;
+        if (queue != null) {
+            while (!queue.isEmpty() && mailbox.taken() - queue.element().position() >= 0) {
+                limit.remove(queue.remove().bytes());
+            }
+            backlog = queue.isEmpty() ? null : queue;
+        }
+        return mailbox;
+    }
+
+    @Override
+    synchronized boolean isBehind() {
+        forgetTaken();
+        return limit.isExceeded();
     }
 
     @Override
     void overflow() {
-        if (closeAsTooSlow("the mailbox of " + process + " is full")) {
+        closeAsTooSlow(requireNonNull(overflowed));
+    }
+
+    @Override
+    boolean closeAsTooSlow(String why) {
+        boolean closed = super.closeAsTooSlow(why);
+        if (closed) {
             broker.node().send(process, new Overflow(topic, this));
         }
+        return closed;
     }
 
     @Override
@@ -48,5 +105,9 @@ final class ProcessSubscription extends AbstractSubscription {
     @Override
     void release() {
         binding.unbind();
+        synchronized (this) {
+            backlog = null;
+            limit.endBurst();
+        }
     }
 }

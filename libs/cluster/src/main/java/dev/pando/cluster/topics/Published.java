@@ -1,5 +1,6 @@
 package dev.pando.cluster.topics;
 
+import dev.pando.core.internal.ProcessAccess.BroadcastId;
 import dev.pando.core.spi.TraceContext;
 import org.jspecify.annotations.Nullable;
 
@@ -7,7 +8,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param context the publisher's trace context
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record Published(String topic, byte[] message, @Nullable TraceContext context) {
+record Published(
+        String topic,
+        byte[] message,
+        BroadcastId id,
+        @Nullable TraceContext context) {
 
     private static final int OVERHEAD_BYTES = 128;
 

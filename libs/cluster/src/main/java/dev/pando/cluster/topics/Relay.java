@@ -10,6 +10,7 @@ import dev.pando.cluster.topics.RelayHeader.Stream;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Self;
+import dev.pando.core.internal.ProcessAccess.BroadcastId;
 import dev.pando.core.spi.Tracing;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /*
@@ -48,7 +49,7 @@ final class Relay {
     private static final Duration STREAM_RETENTION = Duration.ofHours(1);
 
     private static final long FORWARD_BYTES_MAX = 32 << 20;
-    private static final Published NO_MESSAGE = new Published("", new byte[0], null);
+    private static final Published NO_MESSAGE = new Published("", new byte[0], BroadcastId.NONE, null);
 
     private record Outbound(Stream stream, RegionStream messages, Drainer retransmitter) {}
 
@@ -56,7 +57,7 @@ final class Relay {
 
     private final Cluster cluster;
     private final Node node;
-    private final BiConsumer<String, byte[]> delivery;
+    private final Consumer<Published> delivery;
     private final Map<String, Outbound> byRegion = new ConcurrentHashMap<>();
     private final Map<Stream, StreamReceiver> inbound = new ConcurrentHashMap<>();
     private final Queue<Forward> forwards = new ConcurrentLinkedQueue<>();
@@ -64,8 +65,8 @@ final class Relay {
     private final Drainer forwarder;
     private final Drainer acknowledger;
 
-    /// @param delivery gets the topic and the message for this node's subscribers, and must not block
-    Relay(Cluster cluster, BiConsumer<String, byte[]> delivery) {
+    /// @param delivery gets each message for this node's subscribers, and must not block
+    Relay(Cluster cluster, Consumer<Published> delivery) {
         this.cluster = cluster;
         this.node = cluster.node();
         this.delivery = delivery;
@@ -76,7 +77,7 @@ final class Relay {
     /// Sends a message to those of the nodes that are in other regions. Blocks while one of them is far behind.
     ///
     /// @return the other nodes, which need a copy of their own
-    List<NodeName> send(List<NodeName> nodes, String topic, byte[] message) {
+    List<NodeName> send(List<NodeName> nodes, Published published) {
         Optional<String> here = cluster.location().region();
         if (here.isEmpty()) {
             return nodes;
@@ -90,7 +91,7 @@ final class Relay {
                     .orElse(direct)
                     .add(to);
         }
-        var published = new Published(topic, message, Tracing.here());
+
         remote.forEach((region, receivers) -> send(byRegion.computeIfAbsent(region, this::open), receivers, published));
         return direct;
     }
@@ -153,10 +154,10 @@ final class Relay {
     }
 
     /// Runs on the reader of a session, and never blocks.
-    void receive(RelayHeader header, byte[] bytes) {
+    void receive(RelayHeader header, byte[] bytes, BroadcastId id) {
         switch (header) {
             case Start(Stream stream, long after) -> receiverOf(stream).skipTo(after);
-            case Copy copy -> receive(copy, new Published(copy.topic(), bytes, Tracing.here()));
+            case Copy copy -> receive(copy, new Published(copy.topic(), bytes, id, Tracing.here()));
             case Ack(long stream, NodeName receiver, long number) ->
                 byRegion.values().stream()
                         .filter(outbound -> outbound.stream().id() == stream)
@@ -182,7 +183,7 @@ final class Relay {
     }
 
     private void deliver(Published message) {
-        message.inContext(() -> delivery.accept(message.topic(), message.message()));
+        message.inContext(() -> delivery.accept(message));
     }
 
     private void forward() {
@@ -215,7 +216,8 @@ final class Relay {
     }
 
     private void transmit(NodeName to, RelayHeader header, Published message) {
-        message.inContext(() -> node.dispatchers().send(to, Broker.NAME, header, message.message()));
+        message.inContext(() ->
+                node.dispatchers().send(to, Broker.NAME, header, message.id().attachTo(message.message())));
     }
 
     private long nanos() {

@@ -168,8 +168,7 @@ final class Roster {
         }
         if (newcomers.size() > 0) {
             // The snapshot is first in each backlog, where its size does not count.
-            newcomers.deliver(
-                    new Delivery(new PresenceDiff<>(topic, true, list(), Map.of(), Map.of(), count()), 0, null));
+            newcomers.deliver(new Delivery(new PresenceDiff<>(topic, true, list(), Map.of(), Map.of(), count()), 0));
             for (AbstractSubscription subscription : newcomers.list()) {
                 newcomers.remove(subscription);
                 subscribers.add(subscription);
@@ -203,7 +202,7 @@ final class Roster {
                     Collections.unmodifiableMap(updated),
                     Collections.unmodifiableMap(left),
                     count());
-            subscribers.deliver(new Delivery(diff, Math.clamp(bytes, 0, Integer.MAX_VALUE / 2), null));
+            subscribers.deliver(new Delivery(diff, Math.clamp(bytes, 0, Integer.MAX_VALUE / 2)));
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /// reference. All methods are thread-safe, never block, and may be called from the subscriber.
 public sealed interface Subscription extends AutoCloseable permits AbstractSubscription {
 
-    /// Notifies a process that its subscription has closed, because its bounded mailbox was full. The process has
+    /// Notifies a process that its subscription has closed, because it was too slow. The process has
     /// got all messages before this notice, and gets none after it.
     record Overflow(String topic, Subscription subscription) implements Notice {}
 

@@ -78,16 +78,16 @@ public final class Topic<T> {
 
     /// Sends each later message to a process of this node, until the subscription closes or the process ends.
     ///
-    /// The backlog is the process's mailbox. If that is bounded and full, the subscription closes, and the process
-    /// gets a [Subscription.Overflow].
+    /// The backlog waits in the process's mailbox. If the process is too slow (see [#backlogMax]), or its bounded
+    /// mailbox is full, the subscription closes, and the process gets a [Subscription.Overflow].
     ///
     /// @throws IllegalArgumentException when the process is on another node
     /// @throws dev.pando.core.ExitException with `NoProcess` if the process has ended
     public Subscription subscribe(Pid process) {
-        return broker.subscribe(ProcessSubscription.of(broker, name, type, process));
+        return broker.subscribe(ProcessSubscription.of(broker, name, type, process, backlogMax));
     }
 
-    /// The same topic with another limit for the callbacks that subscribe through it. The default is 10,000.
+    /// The same topic with another limit for its new subscriptions. The default is 10,000.
     ///
     /// A subscription closes with `Overloaded` when more messages than this have been waiting for 5 seconds, or at
     /// once when 64 MB of serialized messages wait. So a slow subscriber never misses a message without notice.

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Gives the module of entities what `core.wire` keeps out of its public API. [Codec] registers it when it is
+/// Gives the rest of Pando what `core.wire` keeps out of its public API. [Codec] registers it when it is
 /// initialized, which is before a caller can have a codec.
 public abstract class WireAccess {
 
@@ -110,4 +110,10 @@ public abstract class WireAccess {
 
     /// As [Codec#encode(Object)], and refuses a value that would change when it is read as this type.
     public abstract byte[] encodeAs(Codec codec, Argument type, Object value);
+
+    /// As [Codec#decode(Class, byte[])], with lists, sets and maps that can be changed.
+    public abstract Object decodeModifiable(Codec codec, byte[] frame);
+
+    /// The class or interface from which a type has a public method.
+    public abstract Class<?> declaringClass(Class<?> type, String method, Class<?>... parameters);
 }

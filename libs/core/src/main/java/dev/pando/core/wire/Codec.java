@@ -157,6 +157,12 @@ public final class Codec {
         return decode(type, in);
     }
 
+    Object decodeModifiable(byte[] frame) {
+        var in = new WireReader(frame, definitions);
+        in.makeModifiable();
+        return decode(Object.class, in);
+    }
+
     /// Reads some fields of a record in a message from a peer. Its other fields may hold types that are not on the
     /// allow-list, so this works for messages that [#decode] has refused.
     ///

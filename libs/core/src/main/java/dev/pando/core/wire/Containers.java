@@ -3,15 +3,21 @@ package dev.pando.core.wire;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
-/// The serializers ([Shape]s) of `Optional`, `List`, `Set` and `Map`. A collection that was read is unmodifiable,
-/// and keeps the order of the sender.
+/// The serializers ([Shape]s) of `Optional`, `List`, `Set` and `Map`. A collection that was read keeps the order
+/// of the sender, and is unmodifiable unless [WireReader#isModifiable].
 final class Containers {
 
     record Maybe(Shape element) implements Shape {
@@ -61,7 +67,7 @@ final class Containers {
         public Object read(WireReader in) {
             List<Object> values = new ArrayList<>();
             readAll(in, Tag.LIST, values, element);
-            return Collections.unmodifiableList(values);
+            return in.isModifiable() ? values : Collections.unmodifiableList(values);
         }
 
         @Override
@@ -84,7 +90,7 @@ final class Containers {
         public Object read(WireReader in) {
             Set<Object> values = new LinkedHashSet<>();
             readAll(in, Tag.SET, values, element);
-            return Collections.unmodifiableSet(values);
+            return in.isModifiable() ? values : Collections.unmodifiableSet(values);
         }
 
         @Override
@@ -119,13 +125,26 @@ final class Containers {
                 entries.put(key.read(in), value.read(in));
             }
             in.leave();
-            return Collections.unmodifiableMap(entries);
+            return in.isModifiable() ? entries : Collections.unmodifiableMap(entries);
         }
 
         @Override
         public Optional<Object> absent() {
             return Optional.of(Collections.emptyMap());
         }
+    }
+
+    /// A modifiable copy of a collection; any other value as it is.
+    static Object modifiable(Object value) {
+        return switch (value) {
+            case EnumSet<?> _, EnumMap<?, ?> _ -> value;
+            case SortedSet<?> set -> new TreeSet<>(set);
+            case SortedMap<?, ?> map -> new TreeMap<>(map);
+            case List<?> list -> new ArrayList<>(list);
+            case Set<?> set -> new LinkedHashSet<>(set);
+            case Map<?, ?> map -> new LinkedHashMap<>(map);
+            default -> value;
+        };
     }
 
     private static void writeAll(WireWriter out, int tag, Collection<?> values, Shape element) {

@@ -105,7 +105,12 @@ public enum Feature {
     /// The node pauses and resumes the jobs of its region for the nodes of other regions.
     ///
     /// @since 0.5
-    JOB_PAUSES;
+    JOB_PAUSES,
+    /// The node takes over a server together with the ids of its unanswered calls and of the broadcasts that it has
+    /// handled.
+    ///
+    /// @since 0.6
+    PACKED_STATES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

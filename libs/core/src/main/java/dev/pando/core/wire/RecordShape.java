@@ -249,7 +249,8 @@ final class RecordShape implements NamedShape {
             in.converted();
             Object declared = defaults.get(definition.member(i));
             undeclared.set(i, declared == null);
-            values[i] = declared != null || components.get(i).isNullable() ? declared : absent(i);
+            Object value = declared != null || components.get(i).isNullable() ? declared : absent(i);
+            values[i] = value != null && in.isModifiable() ? Containers.modifiable(value) : value;
         }
         in.at(RecordCode.BUILDING);
         return kotlinDefaults.isPresent()

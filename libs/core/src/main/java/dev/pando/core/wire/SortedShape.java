@@ -61,7 +61,7 @@ record SortedShape(Class<?> type, Class<?> key, Shape plain) implements Shape {
             throw new WireException("a " + type.getSimpleName()
                     + " would merge elements that differ but compare as equal; declare a Set or Map");
         }
-        return sorted;
+        return in.isModifiable() ? Containers.modifiable(sorted) : sorted;
     }
 
     @Override

@@ -72,4 +72,18 @@ final class WireInternals extends WireAccess {
     public Stream<Class<?>> casesOf(Codec codec, Class<?> type) {
         return codec.shapes().known(type) instanceof OneOf sealed ? sealed.cases().keySet().stream() : Stream.of(type);
     }
+
+    @Override
+    public Object decodeModifiable(Codec codec, byte[] frame) {
+        return codec.decodeModifiable(frame);
+    }
+
+    @Override
+    public Class<?> declaringClass(Class<?> type, String method, Class<?>... parameters) {
+        try {
+            return type.getMethod(method, parameters).getDeclaringClass();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
 }

@@ -27,6 +27,7 @@ final class WireReader {
     private int definedCount;
     private @Nullable Differences differences;
     private Naming naming = Naming.EXACT;
+    private boolean modifiable;
 
     /// A definition, or a reference to one, from its tag up to `end`, exclusive.
     private record Mention(int start, int end, Definition definition) {}
@@ -91,6 +92,15 @@ final class WireReader {
         if (differences != null) {
             differences.adapted();
         }
+    }
+
+    void makeModifiable() {
+        modifiable = true;
+    }
+
+    /// Whether the collections that are read can be changed.
+    boolean isModifiable() {
+        return modifiable;
     }
 
     Naming naming() {

@@ -2,6 +2,7 @@ package dev.pando.cluster.internal.singleton;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.NodeUp;
+import dev.pando.cluster.Singleton;
 import dev.pando.cluster.internal.singleton.SingletonMessage.Attempt;
 import dev.pando.cluster.internal.singleton.SingletonMessage.Claimed;
 import dev.pando.cluster.internal.singleton.SingletonMessage.Elected;
@@ -13,6 +14,7 @@ import dev.pando.core.DynamicSupervisor;
 import dev.pando.core.Exit;
 import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
+import dev.pando.core.Handoff;
 import dev.pando.core.Initialized;
 import dev.pando.core.Name;
 import dev.pando.core.Notice;
@@ -26,6 +28,8 @@ import dev.pando.core.Step;
 import dev.pando.core.Supervisor;
 import java.util.List;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Represents a singleton in the tree of one node, and is the parent of its process while that runs here.
 ///
@@ -33,6 +37,7 @@ import java.util.function.Supplier;
 /// takeover, so an exclusive singleton stays exclusive among nodes that are not connected.
 public final class SingletonServer implements GenServer<SingletonMessage, Candidate> {
 
+    private static final Logger log = LoggerFactory.getLogger(Singleton.class);
     private static final int NAME_LENGTH_MAX = 200;
 
     private final Cluster cluster;
@@ -90,6 +95,12 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
     @Override
     public Candidate init() {
         Self.trapExits(true);
+        if (spec.behaviour() instanceof Handoff<?, ?>) {
+            log.warn(
+                    "singleton '{}' implements Handoff, but a singleton starts with init on each node. To keep its"
+                            + " state, make it a DurableServer, or run it under a DistributedSupervisor",
+                    spec.id());
+        }
         var peers = new SingletonPeers(cluster, name, directory);
         var candidate = new Candidate(cluster.node(), spec, elections.get(), peers, directory.availability());
         candidate.start();

@@ -1,0 +1,185 @@
+package dev.pando.core;
+
+import dev.pando.core.internal.ProcessAccess.Broadcast;
+import dev.pando.core.internal.ProcessAccess.BroadcastId;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.Requires;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Lets a server that has moved handle each message of a topic or group once. Only the server's own process uses it.
+///
+/// **Problem.** A broadcast reaches the old and the new node at different times, so no moment is right for switching
+/// a subscription over. The predecessor therefore stays subscribed, and forwards what it gets. The successor may
+/// receive the same broadcast directly, before or after the forwarded copy, or after the predecessor has handled it.
+///
+/// **Approach.** The successor drops direct copies up to the highest number that the predecessor has seen of each
+/// source: the predecessor has handled those, or forwards them. Above that number, a direct and a forwarded copy
+/// form a pair, of which the second is dropped. Direct copies are held back until the first pair of their source is
+/// complete. By then the predecessor has forwarded all earlier broadcasts, so their order stays.
+///
+/// **Invariant.** A broadcast is admitted as often as the more frequent of its two routes has brought it. So a
+/// server that has joined a group twice still gets it twice.
+final class BroadcastFilter {
+
+    /// A copy that arrives this much later than another one is not recognized. A session ends long before.
+    private static final long RETENTION_NANOS = Duration.ofMinutes(2).toNanos();
+
+    /// Limits how long a predecessor that hangs can hold direct copies back.
+    private static final Duration HOLD_TIMEOUT = HandOver.REDIRECT_PERIOD.multipliedBy(2);
+
+    /// A broadcast that a server passes on to its successor.
+    @Requires(Feature.PACKED_STATES)
+    record Forwarded(long source, long number, Payload message) {
+
+        static Forwarded of(Broadcast broadcast) {
+            return new Forwarded(broadcast.id().source(), broadcast.id().number(), new Payload(broadcast.message()));
+        }
+
+        Broadcast broadcast() {
+            return new Broadcast(new BroadcastId(source, number), message.value());
+        }
+    }
+
+    private record HoldExpired() {}
+
+    private record HighWaterMark(long number, long nanos) {}
+
+    private final LocalProcess self;
+    private final Map<Long, HighWaterMark> marks = new LinkedHashMap<>(2);
+    private @Nullable Overlap overlap;
+
+    /// The time in which copies can arrive on both routes.
+    private static final class Overlap {
+        /// The predecessor's `Down` follows its last forwarded copy.
+        final Ref monitor;
+        final Self.Timer holdTimer;
+        final Map<Long, Long> inherited;
+        /// For each broadcast, the direct copies less the forwarded ones. Never 0.
+        final Map<BroadcastId, Integer> unpaired = new LinkedHashMap<>(2);
+        final Map<Long, List<Broadcast>> held = new LinkedHashMap<>(2);
+        /// The sources whose direct copies are no longer held back.
+        final Set<Long> caughtUp = new HashSet<>(2);
+
+        boolean isHolding = true;
+        OptionalLong downNanos = OptionalLong.empty();
+
+        Overlap(Ref monitor, Self.Timer holdTimer, Map<Long, Long> inherited) {
+            this.monitor = monitor;
+            this.holdTimer = holdTimer;
+            this.inherited = inherited;
+        }
+
+        List<Broadcast> admit(Broadcast broadcast, boolean forwarded) {
+            BroadcastId id = broadcast.id();
+            if (!forwarded && id.number() <= inherited.getOrDefault(id.source(), 0L)) {
+                return List.of();
+            }
+            if (downNanos.isPresent() && !unpaired.containsKey(id)) {
+                return forwarded ? List.of() : List.of(broadcast);
+            }
+            if (completesPair(id, forwarded)) {
+                caughtUp.add(id.source());
+                return Objects.requireNonNullElse(held.remove(id.source()), List.of());
+            }
+            if (forwarded || !isHolding || caughtUp.contains(id.source())) {
+                return List.of(broadcast);
+            }
+            held.computeIfAbsent(id.source(), _ -> new ArrayList<>()).add(broadcast);
+            return List.of();
+        }
+
+        private boolean completesPair(BroadcastId id, boolean forwarded) {
+            int before = unpaired.getOrDefault(id, 0);
+            int after = before + (forwarded ? -1 : 1);
+            if (after == 0) {
+                unpaired.remove(id);
+            } else {
+                unpaired.put(id, after);
+            }
+            return Math.abs(after) < Math.abs(before);
+        }
+
+        List<Broadcast> predecessorDown(long now) {
+            downNanos = OptionalLong.of(now);
+            unpaired.values().removeIf(surplus -> surplus > 0);
+            holdTimer.cancel();
+            return stopHolding();
+        }
+
+        List<Broadcast> stopHolding() {
+            isHolding = false;
+            List<Broadcast> all = held.values().stream().flatMap(List::stream).toList();
+            held.clear();
+            return all;
+        }
+    }
+
+    BroadcastFilter(LocalProcess self) {
+        this.self = self;
+    }
+
+    /// The highest number that the server has seen of each recent source.
+    Map<Long, Long> export() {
+        forgetSilentSources(now());
+        Map<Long, Long> numbers = new LinkedHashMap<>();
+        marks.forEach((source, mark) -> numbers.put(source, mark.number()));
+        return numbers;
+    }
+
+    void restore(Pid predecessor, Map<Long, Long> exported) {
+        overlap = new Overlap(
+                self.node.signals().monitor(self, predecessor),
+                ProcessTimer.own(self, HOLD_TIMEOUT, new HoldExpired()),
+                exported);
+        exported.forEach((source, number) -> marks.put(source, new HighWaterMark(number, now())));
+    }
+
+    /// The broadcasts that the server handles in place of an item of its mailbox; null if it handles the item itself.
+    @Nullable
+    List<Broadcast> admit(Object item) {
+        Overlap open = overlap;
+        List<Broadcast> admitted = switch (item) {
+            case Broadcast direct -> open == null ? List.of(direct) : open.admit(direct, false);
+            case Forwarded copy -> open == null ? List.of(copy.broadcast()) : open.admit(copy.broadcast(), true);
+            case Down down when open != null && down.ref().equals(open.monitor) -> open.predecessorDown(now());
+            case HoldExpired _ -> open == null ? List.of() : open.stopHolding();
+            default -> null;
+        };
+        if (admitted != null) {
+            long now = now();
+            admitted.forEach(broadcast -> raiseMark(broadcast.id(), now));
+            if (open != null && now - open.downNanos.orElse(now) > RETENTION_NANOS) {
+                overlap = null;
+            }
+        }
+        return admitted;
+    }
+
+    private void raiseMark(BroadcastId id, long now) {
+        HighWaterMark mark = marks.get(id.source());
+        if (mark == null) {
+            forgetSilentSources(now);
+        }
+        if (mark == null || id.number() > mark.number()) {
+            marks.put(id.source(), new HighWaterMark(id.number(), now));
+        }
+    }
+
+    private void forgetSilentSources(long now) {
+        marks.values().removeIf(mark -> now - mark.nanos() > RETENTION_NANOS);
+    }
+
+    private long now() {
+        return self.node.host().clock().nanos();
+    }
+}

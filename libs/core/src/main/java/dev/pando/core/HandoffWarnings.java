@@ -1,0 +1,88 @@
+package dev.pando.core;
+
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.wire.TypeArguments;
+/// Warns at the start of a distributed worker of what would fail at its first move, so that a test on one node shows
+/// it. A node logs each warning once for each class. Thread-safe.
+import dev.pando.core.wire.WireException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+final class HandoffWarnings {
+
+    private static final Logger log = LoggerFactory.getLogger(Handoff.class);
+
+    private final Set<Class<?>> stateChecked = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> restoreChecked = ConcurrentHashMap.newKeySet();
+
+    /// Runs in a server whose `init` has just returned.
+    void initialized(LocalProcess server, @Nullable Object state) {
+        boolean isWorker = server.parent()
+                .filter(parent -> parent.behaviour instanceof HandOver.NameArbiter)
+                .isPresent();
+        if (isWorker && server.behaviour instanceof Handoff.AsIs<?>) {
+            checkState(server, state);
+            checkRestore(server);
+        }
+    }
+
+    @SuppressWarnings("NullAway") // the codec has the advice for a null state
+    private void checkState(LocalProcess server, @Nullable Object state) {
+        Class<?> type = server.behaviour.getClass();
+        if (stateChecked.add(type) && isDefault(type, "export", Object.class)) {
+            try {
+                var _ = server.node.encode(state);
+            } catch (WireException e) {
+                log.warn("{} will lose its state when it moves to another node: {}", type.getName(), e.getMessage());
+            }
+        }
+    }
+
+    private void checkRestore(LocalProcess server) {
+        Class<?> type = server.behaviour.getClass();
+        if (restoreChecked.contains(type)) {
+            return;
+        }
+        List<String> lost = setUpBy(server);
+        if (!lost.isEmpty() && restoreChecked.add(type) && isDefault(type, "restore", Object.class, int.class)) {
+            String state = TypeArguments.classOf(type, Handoff.class, 0)
+                    .map(Class::getSimpleName)
+                    .orElse("State");
+            log.warn(
+                    "{} will lose its {} when it moves to another node, because restore runs there instead of init."
+                            + " Move those lines of init into a method setUp(), call it in init, and add:"
+                            + " public {} restore({} state, int version) { setUp(); return state; }",
+                    type.getName(),
+                    String.join(" and ", lost),
+                    state,
+                    state);
+        }
+    }
+
+    private static List<String> setUpBy(LocalProcess server) {
+        List<String> found = new ArrayList<>();
+        Relations.Snapshot relations = server.relations();
+        if (server.hasTimers()) {
+            found.add("timers");
+        }
+        if (server.hasRegistrations()) {
+            found.add("subscriptions, memberships or names");
+        }
+        if (!relations.watching().isEmpty()) {
+            found.add("monitors");
+        }
+        if (!relations.links().stream().allMatch(server::isParent)) {
+            found.add("links");
+        }
+        return found;
+    }
+
+    private static boolean isDefault(Class<?> type, String method, Class<?>... parameters) {
+        return WireAccess.get().declaringClass(type, method, parameters) == Handoff.AsIs.class;
+    }
+}

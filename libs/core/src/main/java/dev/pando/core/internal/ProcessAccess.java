@@ -1,0 +1,79 @@
+package dev.pando.core.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.core.Exported;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Gives groups, topics and distributed supervisors the operations on local processes that `core` keeps out of
+/// its public API. [Node] registers it when it is initialized.
+public abstract class ProcessAccess {
+
+    /// When a server exports its state.
+    public enum Export {
+        /// After the messages in its mailbox. It refuses with `Overloaded` while it owes deferred replies.
+        AFTER_REPLIES,
+        /// After its current message. The calls that it has not answered fail once it has moved.
+        AT_ONCE,
+        /// As [#AT_ONCE], for a server that is about to be stopped. It keeps its names, because releasing one can
+        /// block.
+        BEFORE_STOP
+    }
+
+    /// A message of a topic or group. A [dev.pando.core.Dispatchers.Dispatcher] gets it as it was sent, and a
+    /// process gets only the message.
+    public record Broadcast(BroadcastId id, Object message) {}
+
+    /// Identifies a broadcast, so that a server that moves handles it once.
+    ///
+    /// @param source the topics, or one scope of groups, of one incarnation of a node
+    /// @param number rises with each broadcast of the source, from 1
+    public record BroadcastId(long source, long number) {
+
+        /// Stands for the missing id of a broadcast from release 0.5 or earlier.
+        public static final BroadcastId NONE = new BroadcastId(0, 0);
+
+        /// The message as a [Broadcast], unless there is no id.
+        public Object attachTo(Object message) {
+            return number == 0 ? message : new Broadcast(this, message);
+        }
+    }
+
+    /// The counters of a mailbox.
+    ///
+    /// @param taken how many messages the process has taken; wraps
+    public record MailboxCounts(int taken, int waiting) {}
+
+    private static volatile @Nullable ProcessAccess instance;
+
+    protected ProcessAccess() {}
+
+    public static void register(ProcessAccess access) {
+        instance = access;
+    }
+
+    public static ProcessAccess get() {
+        return requireNonNull(instance);
+    }
+
+    /// As [dev.pando.core.HandOver#suspend], but the server serializes its state itself. Pass the result through
+    /// [#readableBy] before you send it.
+    public abstract void suspend(Node node, Pid server, Ref id, Pid asking, Export when);
+
+    /// An exported state in a form that the release of another node can read.
+    public abstract Exported readableBy(Node node, NodeName receiver, Exported state);
+
+    /// Sends a message or a [Broadcast] to local processes, and waits while their bounded mailboxes are full. A
+    /// process that has let such a wait time out is skipped at once until it takes a message.
+    ///
+    /// @return how many were not skipped
+    public abstract int broadcast(Node node, List<Pid> receivers, Object message);
+
+    /// Both counters are 0 if the process has ended.
+    public abstract MailboxCounts mailbox(Node node, Pid process);
+}
