@@ -54,8 +54,26 @@ groups:
           summary: "{{ $labels.node }} cannot find other nodes, or cannot connect to them"
           description: "If they run, each side has its own copy of every worker without a quorum. `pando status` shows the addresses and the remedy."
 
+      - alert: PandoWorkersDown
+        # A worker in a crash loop runs for some seconds between its pauses.
+        expr: max by (job, check) (max_over_time(pando_health_problem{check=~".+[.]workers-down"}[30s])) == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Workers are down: the check {{ $labels.check }} fails"
+          description: "They keep crashing, or cannot start. `pando status` and the console name one of them, with the cause."
+
+      - alert: PandoWorkerStatesLost
+        expr: pando_health_problem{check=~".+[.]states-lost"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: "Workers have restarted without their states: the check {{ $labels.check }} of {{ $labels.node }} fails"
+          description: "Pause a running deploy. `pando status` and the console name the last worker, with the cause."
+
       - alert: PandoHealthWarning
-        expr: pando_health_problem{severity="warning", check!~"members|discovery|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
+        expr: pando_health_problem{severity="warning", check!~".+[.](workers-down|states-lost)|members|discovery|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
         for: 30s
         labels:
           severity: warning

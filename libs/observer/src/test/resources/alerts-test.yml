@@ -26,6 +26,22 @@ tests:
         eval_time: 10m
         exp_samples: []
 
+  - name: a worker in a crash loop and a lost state each fire their own alert
+    interval: 10s
+    input_series:
+      - series: 'pando_ready{job="pando", instance="a"}'
+        values: 1x60
+      - series: 'pando_health_problem{job="pando", instance="a", check="rooms.workers-down", severity="warning"}'
+        values: 0x10 1 1 0 1 0 1 1 0 1 1 0x40
+      - series: 'pando_health_problem{job="pando", instance="a", check="rooms.states-lost", severity="warning"}'
+        values: 0x10 1x50
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PandoWorkersDown"}', value: 1}
+          - {labels: '{alertname="PandoWorkerStatesLost"}', value: 1}
+
   - name: a node that shuts down and does not return is missing
     interval: 10s
     input_series:

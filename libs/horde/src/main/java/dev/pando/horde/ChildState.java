@@ -13,7 +13,7 @@ public enum ChildState {
     /// The child's process is about to end: the child was terminated, is passivated, or has to reload its durable
     /// state.
     STOPPING,
-    /// The child crashed too often in a short time. After a pause, the next request for it starts it again.
+    /// The child crashed too often in a short time. It restarts after a pause, see [DistributedSupervisor].
     CRASHED,
     /// The child's node sees too few voters to run children, see [Quorum].
     SUSPENDED,

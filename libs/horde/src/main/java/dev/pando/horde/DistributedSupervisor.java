@@ -27,6 +27,7 @@ import dev.pando.core.Supervisor;
 import dev.pando.core.Via;
 import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
+import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import dev.pando.horde.internal.supervisor.ChildNames;
 import dev.pando.horde.internal.supervisor.Gateways;
@@ -66,7 +67,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// **With a [Quorum]**, a node that sees too few voters stops its children. Until it sees enough of them again,
 /// it finds no children, and refuses with `NoQuorum` to start or terminate any. Then it starts those that no
-/// other node has taken over.
+/// other node has taken over, with their states if they implement [dev.pando.core.Handoff].
 ///
 /// The majority takes over from a crashed or partitioned node only after the quorum's margin, a delay of 10
 /// seconds by default. It takes over at once from a node that shut down gracefully or was restarted. So two copies
@@ -86,7 +87,8 @@ import org.slf4j.LoggerFactory;
 /// - The loss of its node counts as a failure. So a temporary child ends with its node, unless it can move with
 ///   its state.
 /// - Crashes are counted for each child. By default, more than 3 in 5 seconds pause the child, in state `CRASHED`:
-///   for 2 seconds, and for up to 10 if that repeats. The first [#startOrGet] after the pause starts it again.
+///   for 2 seconds, and for up to 10 if that repeats. A permanent child then restarts by itself. Any other child, and
+///   each one under passivation, waits for the next [#startOrGet].
 /// - An exit with an external cause is no crash: a lost name, lease, quorum or connection, an unavailable store, a
 ///   replaced durable state, a kill, or a call that failed with `Timeout`, `NoProcess` or `Overloaded`. Neither is a
 ///   restart that fails in `init`. The supervisor retries these without limit, with a back-off of up to 10 seconds,
@@ -99,6 +101,10 @@ public final class DistributedSupervisor implements Supervisable {
     /// The pause before asking again for a child that has moved. This node learns of the move meanwhile.
     private static final Duration MOVED_RETRY_DELAY = Duration.ofMillis(1);
     private static final Pid NOBODY = new Pid(new NodeName("nobody", "nowhere.invalid"), 0, 0);
+
+    static {
+        SupervisorAccess.register(supervisor -> supervisor.directory);
+    }
 
     private final Node node;
     private final Cluster cluster;
@@ -118,7 +124,7 @@ public final class DistributedSupervisor implements Supervisable {
         this.server = new Name("pando.supervisor." + name);
         this.options = options;
         this.listeners = new Listeners(node);
-        this.directory = new ChildDirectory(name, listeners);
+        this.directory = new ChildDirectory(name, listeners, node.host().clock());
         this.gateways = new Gateways(cluster, name, options.scope().map(label -> scopeOf(cluster, name, label)));
         node.addProtocols(Protocols.of(SupervisorProtocol.class));
     }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /// @param placement chooses the node of a child
 /// @param takeOvers decides whether a child of a lost node may be started on another one
 /// @param restarts how often one child may crash within `period`. After one more crash it is paused, in state
-///     [ChildState#CRASHED], and then starts again on demand.
+///     [ChildState#CRASHED].
 /// @param backOff how long a failed child waits in state [ChildState#PENDING] before it is started again; each
 ///     child has its own back-off
 /// @param redistribution whether running children move when nodes join or leave

@@ -94,7 +94,7 @@ class PausedChildTest {
     }
 
     @Test
-    void aPausedChildStartsOnDemandAfterFailoverUnderAQuorum() {
+    void aPausedPermanentChildRestartsAfterFailoverUnderAQuorum() {
         Placement placement = Placement.quorum(NodeName.of("n1"), NodeName.of("n2"), NodeName.of("n3"));
         try (Accounts accounts = new Accounts(1, SupervisorOptions.of(placement))) {
             Pid last = crashTooOften(accounts);
@@ -103,7 +103,7 @@ class PausedChildTest {
             accounts.nodes.crash(last.node().name());
             accounts.nodes.runFor(Duration.ofMinutes(1));
 
-            assertThat(accounts.state(other, "ada")).containsExactly(ChildState.CRASHED);
+            assertThat(accounts.state(other, "ada")).containsExactly(ChildState.RUNNING);
             assertThat(accounts.call(other, "ada", new Account.Deposit(2))).isEqualTo(2);
         }
     }
@@ -148,7 +148,9 @@ class PausedChildTest {
             simulation.run(
                     old,
                     () -> Self.cast(
-                            owner.startOrGet(Account.spec("ada")).pid(), new Account.Stop(ExitReason.Other.of("bug"))));
+                            owner.startOrGet(Account.spec("ada").restart(Restart.TRANSIENT))
+                                    .pid(),
+                            new Account.Stop(ExitReason.Other.of("bug"))));
             simulation.runFor(Duration.ofMinutes(11));
             assertThat(Supervisors.state(owner, "ada")).containsExactly(ChildState.CRASHED);
 

@@ -8,6 +8,7 @@ import dev.pando.core.NodeName;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
 import dev.pando.horde.SupervisorMembers;
+import dev.pando.horde.internal.SupervisorAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +93,23 @@ final class ClusterChecks {
                 .map(members -> "drained, so workers and shards run only on "
                         + (members.active().isEmpty() ? "nodes that join later" : names(members.active()))
                         + ". Undrain in the console when the maintenance is over");
+    }
+
+    /// Empty without a majority, which [#majority] reports.
+    static Optional<String> down(DistributedSupervisor supervisor) {
+        return SupervisorAccess.down(supervisor)
+                .filter(_ -> majority(supervisor).isEmpty())
+                .map(down ->
+                        (down.count() == 1 ? "1 worker is down. " : down.count() + " workers are down. For example, ")
+                                + down.example());
+    }
+
+    static Optional<String> lostStates(DistributedSupervisor supervisor) {
+        return SupervisorAccess.recentLosses(supervisor)
+                .map(lost -> (lost.count() == 1
+                                ? "1 worker has lost its state: "
+                                : lost.count() + " workers have lost their states. The last one was ")
+                        + lost.example());
     }
 
     /// Empty if the supervisor does not answer, which [#placement] reports.

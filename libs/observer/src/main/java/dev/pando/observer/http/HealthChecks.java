@@ -1,5 +1,8 @@
 package dev.pando.observer.http;
 
+import dev.pando.horde.internal.SupervisorAccess;
+import java.util.stream.Stream;
+import io.micrometer.core.instrument.FunctionCounter;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.Node;
@@ -59,20 +62,20 @@ public final class HealthChecks implements MeterBinder {
 
     private final Node node;
     private final SortedMap<String, Check> checks;
-    private final List<Inhibition> inhibitions;
+    private final List<Inhibition> inhibitions; private final List<DistributedSupervisor> supervisors;
     private final Map<String, CheckRun> runs = new TreeMap<>();
     private volatile @Nullable Scrape scrape;
     private volatile boolean stopping;
 
-    private HealthChecks(Node node, SortedMap<String, Check> checks, List<Inhibition> inhibitions) {
+    private HealthChecks(Node node, SortedMap<String, Check> checks, List<Inhibition> inhibitions, List<DistributedSupervisor> supervisors) {
         this.node = node;
         this.checks = checks;
-        this.inhibitions = inhibitions;
+        this.inhibitions = inhibitions; this.supervisors = supervisors;
     }
 
     /// No checks yet: the node is ready until it shuts down.
     public static HealthChecks of(Node node) {
-        return new HealthChecks(node, new TreeMap<>(), List.of());
+        return new HealthChecks(node, new TreeMap<>(), List.of(), List.of());
     }
 
     /// Adds a condition for readiness.
@@ -90,7 +93,7 @@ public final class HealthChecks implements MeterBinder {
         if (more.put(name, new Check(severity, check)) != null) {
             throw new IllegalArgumentException("two checks are called '" + name + "'");
         }
-        return new HealthChecks(node, more, inhibitions);
+        return new HealthChecks(node, more, inhibitions, supervisors);
     }
 
     /// Adds the warning `members`, which fails while this node is not connected to a voter or sees too few nodes.
@@ -115,13 +118,19 @@ public final class HealthChecks implements MeterBinder {
     /// |---|---|---|
     /// | `NAME.majority` | critical | this node sees no majority of the voters |
     /// | `NAME.placement` | critical | the supervisor does not run here, or all nodes are drained |
-    /// | `NAME.drained` | info | this node is drained |
+    /// | `NAME.workers-down` | warning | a worker on any node is paused, or has not run for 5 seconds |
+        /// | `NAME.states-lost` | warning | this node has counted a state as lost in the last 15 minutes |
+        /// | `NAME.drained` | info | this node is drained |
     public HealthChecks supervisor(DistributedSupervisor supervisor) {
         String name = supervisor.name();
-        return check(name + ".majority", () -> ClusterChecks.majority(supervisor))
+        HealthChecks checks = check(name + ".majority", () -> ClusterChecks.majority(supervisor))
                 .check(name + ".placement", () -> ClusterChecks.placement(supervisor))
-                .check(name + ".drained", Severity.INFO, () -> ClusterChecks.drained(supervisor, node.name()));
-    }
+                .check(name + ".drained", Severity.INFO, () -> ClusterChecks.drained(supervisor, node.name()))
+; if (!SupervisorAccess.hasWorkers(supervisor)) { return checks; }
+return checks.check(name + ".workers-down", Severity.WARNING, () -> ClusterChecks.down(supervisor))
+.check(name + ".states-lost", Severity.WARNING, () -> ClusterChecks.lostStates(supervisor)).withMetersOf(List.of(supervisor)); }
+
+private HealthChecks withMetersOf(List<DistributedSupervisor> more) { return new HealthChecks(node, checks, inhibitions, Stream.concat(supervisors.stream(), more.stream()).toList()); }
 
     /// Hides a symptom while its cause fails, so that operators see only the cause. A cause never hides a problem of
     /// higher severity.
@@ -139,7 +148,7 @@ public final class HealthChecks implements MeterBinder {
         if (more.stream().anyMatch(one -> (cause + ".").startsWith(one.symptom() + "."))) {
             throw new IllegalArgumentException("'" + cause + "' is a symptom itself; name the root cause");
         }
-        return new HealthChecks(node, checks, List.copyOf(more));
+        return new HealthChecks(node, checks, List.copyOf(more), supervisors);
     }
 
     /// Runs the checks, and returns those that fail, the worst first. Answers within 800 ms.
@@ -173,7 +182,7 @@ public final class HealthChecks implements MeterBinder {
         if (checks.isEmpty()) {
             return other;
         }
-        HealthChecks all = other;
+        HealthChecks all = other.withMetersOf(supervisors);
         for (Map.Entry<String, Check> one : checks.entrySet()) {
             all = all.check(
                     one.getKey(), one.getValue().severity(), one.getValue().condition());
@@ -199,6 +208,9 @@ public final class HealthChecks implements MeterBinder {
 
     /// Registers the gauges `pando.ready` and `pando.health.problem`, which are 0 or 1. Both have the tag `node`; the
     /// second one also has `check` and `severity`. Reasons are no tags, since they vary without limit.
+    ///
+        /// Each [#supervisor] adds the gauge `pando.workers.down` and the counter `pando.workers.states.lost`, with the
+    /// tags `node` and `supervisor`.
     @Override
     public void bindTo(MeterRegistry registry) {
         Tags tags = Tags.of("node", node.name().toString());
@@ -212,7 +224,13 @@ public final class HealthChecks implements MeterBinder {
                 .description("1 while a health check fails")
                 .tags(tags.and("check", name, "severity", check.severity().label()))
                 .register(registry));
-    }
+supervisors.forEach(supervisor -> bind(supervisor, registry, tags.and("supervisor", supervisor.name()))); }
+
+private static void bind(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
+Gauge.builder("pando.workers.down", () -> SupervisorAccess.down(supervisor).map(SupervisorAccess.Finding::count).orElse(0L))
+.description("workers on any node that are paused, or have not run for 5 seconds").tags(tags).register(registry);
+FunctionCounter.builder("pando.workers.states.lost", supervisor, SupervisorAccess::lostStates)
+.description("states of workers that a move or the loss of the quorum has lost").tags(tags).register(registry); }
 
     private boolean fails(Predicate<HealthProblem> wanted) {
         Scrape last = scrape;

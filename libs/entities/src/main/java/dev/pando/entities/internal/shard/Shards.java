@@ -20,6 +20,7 @@ import dev.pando.horde.Placement;
 import dev.pando.horde.Redistribution;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.sql.internal.entities.Item;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Result;
@@ -54,6 +55,7 @@ public final class Shards implements TurnContext.Waker {
                 SupervisorOptions.of(Placement.consistentHash()).redistribution(REBALANCING);
         this.supervisor = DistributedSupervisor.of(
                 cluster, name, region.equals(Address.GLOBAL) ? options : options.scope(Location.REGION));
+        SupervisorAccess.markAsShards(supervisor);
         this.specs = IntStream.range(0, count)
                 .mapToObj(number -> ChildSpec.of("shard-" + number, new Shard(region, number))
                         .shutdown(Times.SHARD_SHUTDOWN))

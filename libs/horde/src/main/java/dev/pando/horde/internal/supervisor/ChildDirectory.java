@@ -3,6 +3,7 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.Listeners;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.core.spi.Clock;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildNotice;
@@ -19,17 +20,33 @@ public final class ChildDirectory {
 
     private final String supervisor;
     private final Listeners listeners;
+    private final Outages outages;
     private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
     /// Children of this node that have been asked to passivate, and have not refused.
     private final Set<Pid> mayEnd = ConcurrentHashMap.newKeySet();
 
-    public ChildDirectory(String supervisor, Listeners listeners) {
+    private volatile boolean hasWorkers = true;
+
+    public ChildDirectory(String supervisor, Listeners listeners, Clock clock) {
+        this.outages = new Outages(clock);
         this.supervisor = supervisor;
         this.listeners = listeners;
     }
 
     public String supervisor() {
         return supervisor;
+    }
+
+    public boolean hasWorkers() {
+        return hasWorkers;
+    }
+
+    public void markAsShards() {
+        hasWorkers = false;
+    }
+
+    public Outages outages() {
+        return outages;
     }
 
     private Optional<Entry> get(String id) {
@@ -74,6 +91,7 @@ public final class ChildDirectory {
     }
 
     void put(Entry entry) {
+        outages.changed(entry);
         @Nullable Entry before = entries.put(entry.id(), entry);
         if (!listeners.isEmpty()) {
             Child child = entry.child();
@@ -84,6 +102,7 @@ public final class ChildDirectory {
     }
 
     void remove(String id) {
+        outages.removed(id);
         @Nullable Entry before = entries.remove(id);
         if (before != null && !listeners.isEmpty()) {
             listeners.tell(new ChildNotice.Gone(supervisor, before.child()));
@@ -95,5 +114,6 @@ public final class ChildDirectory {
     void clear() {
         entries.clear();
         mayEnd.clear();
+        outages.clear();
     }
 }

@@ -8,6 +8,8 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ProcessAccess.Export;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.GroupedLog;
@@ -66,7 +68,7 @@ final class ConflictLosers {
             return;
         }
         copies.put(pid, new Copy(mine, reason, contained));
-        HandOver.suspend(node, pid, node.newRef(), Self.pid());
+        ProcessAccess.get().suspend(node, pid, node.newRef(), Self.pid(), Export.AFTER_REPLIES);
         Self.sendAfter(timeout, new SupervisorProtocol.ExportOverdue(pid));
     }
 
@@ -99,7 +101,7 @@ final class ConflictLosers {
 
     void exportAgain(Pid pid) {
         if (copies.containsKey(pid)) {
-            HandOver.suspend(node, pid, node.newRef(), Self.pid());
+            ProcessAccess.get().suspend(node, pid, node.newRef(), Self.pid(), Export.AFTER_REPLIES);
         }
     }
 

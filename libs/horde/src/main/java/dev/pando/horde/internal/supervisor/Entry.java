@@ -19,7 +19,7 @@ import java.util.Optional;
 ///     version is newer
 /// @param pid absent while the child is not meant to run
 /// @param crashed whether the child exceeded its restart intensity, on this owner or on a previous owner that was
-///     lost. The child then starts only on demand
+///     lost. See [PausedChildren]
 /// @param handedOver why the previous owner handed the child over; empty without a hand-over, or from release 0.1
 @WireName("dev.pando.horde.Entry")
 record Entry(
@@ -71,7 +71,11 @@ record Entry(
     /// Whether the supervisor may move the child on its own initiative. A temporary child moves only with its
     /// state.
     boolean mayLeave() {
-        return !isTemporary() || spec.behaviour() instanceof Handoff;
+        return !isTemporary() || isHandoff();
+    }
+
+    boolean isHandoff() {
+        return spec.behaviour() instanceof Handoff;
     }
 
     /// Whether the child accepts messages.

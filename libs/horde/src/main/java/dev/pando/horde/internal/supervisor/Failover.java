@@ -2,6 +2,7 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
+import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
@@ -100,8 +101,16 @@ final class Failover {
             takeOvers.get().ask(orphan, records.change(claimed, ChildState.PENDING, Optional.empty()));
             startIfApproved(key);
         } else {
-            children.startTakenOver(orphan);
+            start(orphan);
         }
+    }
+
+    private void start(Entry orphan) {
+        if (orphan.isHandoff() && !orphan.crashed() && peers.wasDraining(orphan)) {
+            String why = orphan.claim().owner() + " has stopped before it could hand the state over; see its log";
+            children.inherit(orphan.key(), new Inheritance.Lost(ExitReason.Other.of(why)));
+        }
+        children.startTakenOver(orphan);
     }
 
     /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children
@@ -165,7 +174,7 @@ final class Failover {
                 open.drop(key);
             } else if (guard.isApproved(takeOver)) {
                 open.drop(key);
-                children.startTakenOver(takeOver.orphan());
+                start(takeOver.orphan());
             }
         });
     }

@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.From;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -78,21 +80,29 @@ final class GracefulShutdown {
             return Optional.of("the release of " + older + " cannot undo a drain; restart the drained node instead");
         }
         peers.undrain();
+        var _ = moves.takeReleased();
         List<Entry> left = records.mine();
         waiting.forEach(from -> from.reply(left.size()));
         waiting.clear();
         // A drained node does not restart a child whose move to another node has failed.
         left.stream()
                 .filter(entry -> entry.state() == ChildState.PENDING)
-                .forEach(entry -> children.launch(entry.key(), Optional.empty()));
+                .forEach(entry -> children.launch(entry.key()));
         return Optional.empty();
     }
 
     /// Answers the waiting callers once no further child or state can move.
-    void answerIfDone() {
+    ///
+    /// @param expectsQuorum whether enough voters are connected, so that suspended children are about to resume
+    void answerIfDone(BooleanSupplier expectsQuorum) {
         if (!waiting.isEmpty() && moves.isIdle() && losers.isIdle() && !merges.isWaiting()) {
             List<Entry> left = records.mine();
-            if (left.stream().noneMatch(entry -> entry.state() == ChildState.STARTING || children.mayRestart(entry))) {
+            if (left.stream()
+                    .noneMatch(entry -> entry.state() == ChildState.STARTING
+                            || children.mayRestart(entry)
+                            || (entry.state() == ChildState.SUSPENDED
+                                    && entry.isHandoff()
+                                    && expectsQuorum.getAsBoolean()))) {
                 peers.flush();
                 logLeft(left.size());
                 waiting.forEach(from -> from.reply(left.size()));
@@ -131,10 +141,17 @@ final class GracefulShutdown {
                     supervisor);
         }
         children.stopProcesses();
+        awaitReleased();
         records.mine().stream()
                 .filter(entry -> entry.isTemporary() && entry.state() != ChildState.HANDING_OVER)
                 .forEach(entry -> children.end(entry.key()));
         peers.flush();
+    }
+
+    /// Waits until the processes that have moved have run `terminate` and forwarded their mailboxes, because the node
+    /// is about to kill them. Each one refuses this call afterwards.
+    private void awaitReleased() {
+        var _ = node.multiCall(moves.takeReleased(), new SupervisorProtocol.CatchUp(), ChildSpec.SHUTDOWN);
     }
 
     /// Replicates the last changes and waits for one peer to confirm them. A child whose record only this node has

@@ -20,6 +20,10 @@ interface Guard {
         return false;
     }
 
+    default boolean seesMajority() {
+        return true;
+    }
+
     default Optional<ExitReason> refusal() {
         return Optional.empty();
     }

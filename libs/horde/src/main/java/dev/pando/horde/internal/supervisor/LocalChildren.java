@@ -43,6 +43,7 @@ final class LocalChildren {
     private final Adoptions adoptions;
     private final Moves moves;
     private final IdleChildren idle;
+    private final Outages outages;
     private final GroupedLog eventLog;
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
     private final Map<Payload, Local> locals = new LinkedHashMap<>();
@@ -57,7 +58,7 @@ final class LocalChildren {
         final List<From<Terminated>> terminators = new ArrayList<>();
         /// Its latest process, which may have ended.
         Optional<Pid> process = Optional.empty();
-        /// The state that the child starts with.
+        /// The state that the child starts with. It stays until a start has succeeded.
         Optional<Inheritance> inheritance = Optional.empty();
         /// The ids of the states that were merged into its initial state, see [Merges].
         List<Ref> merged = List.of();
@@ -86,6 +87,7 @@ final class LocalChildren {
             IdleChildren idle,
             PausedChildren paused,
             ChildNames names,
+            Outages outages,
             GroupedLog eventLog) {
         this.node = node;
         this.options = options;
@@ -97,6 +99,7 @@ final class LocalChildren {
         this.idle = idle;
         this.paused = paused;
         this.names = names;
+        this.outages = outages;
         this.eventLog = eventLog;
     }
 
@@ -144,13 +147,13 @@ final class LocalChildren {
         });
     }
 
-    /// Starts a child that this node has taken over. A child that crashed too often starts only on demand, so that
+    /// Starts a child that this node has taken over. A child that crashed too often stays paused, so that
     /// it does not crash on one node after another.
     void startTakenOver(Entry orphan) {
         Payload key = orphan.key();
         names.copyOn(orphan.id(), orphan.claim().owner());
         if (orphan.crashed() && local(key).requesters.isEmpty()) {
-            paused.awaitDemand(records.get(key).orElseThrow(), Duration.ZERO);
+            paused.awaitRestart(records.get(key).orElseThrow(), RestartHistory.PAUSE.min());
         } else {
             launch(key);
         }
@@ -178,12 +181,21 @@ final class LocalChildren {
         local.hasRun = true;
         local.merged = adopt.merged();
         adopt.former().pid().ifPresent(pid -> names.movedFrom(adopt.former().id(), pid));
-        launch(key, adopt.inheritance());
+        local.inheritance = adopt.inheritance();
+        launch(key);
     }
 
-    void launch(Payload key, Optional<Inheritance> inheritance) {
-        local(key).inheritance = inheritance;
-        launch(key);
+    /// Sets the state with which a child starts next.
+    void inherit(Payload key, Inheritance inheritance) {
+        local(key).inheritance = Optional.of(inheritance);
+    }
+
+    Optional<Inheritance> inheritance(Payload key) {
+        return Optional.ofNullable(locals.get(key)).flatMap(local -> local.inheritance);
+    }
+
+    boolean hasInheritedState(Payload key) {
+        return inheritance(key).filter(Inheritance.Of.class::isInstance).isPresent();
     }
 
     void launch(Payload key) {
@@ -192,13 +204,12 @@ final class LocalChildren {
             Local local = local(key);
             local.earlyRetry = null;
             paused.forget(key);
-            Optional<Inheritance> inheritance = local.inheritance;
-            local.inheritance = Optional.empty();
+
             Pid pid = Self.launch(
                     entry.spec().behaviour(),
                     entry.spec().name(),
                     Optional.of(new Self.Held(entry.id(), entry.claim().token())),
-                    inheritance);
+                    local.inheritance);
             processes.put(pid, key);
             local.process = Optional.of(pid);
             merges.inherited(pid, local.merged);
@@ -221,11 +232,24 @@ final class LocalChildren {
         Local local = local(key);
         local.hasRun = true;
         local.restarts.started(now());
+        countIfStateLost(entry);
+        local.inheritance = Optional.empty();
         Entry running = records.change(entry, ChildState.RUNNING, Optional.of(pid));
         adoptions.started(running);
         idle.watch(key, pid);
         answer(running);
         moves.wantIfLeaving(running);
+    }
+
+    void countIfStateLost(Entry entry) {
+        if (inheritance(entry.key()).orElse(null) instanceof Inheritance.Lost(ExitReason reason)) {
+            stateLost(entry, reason);
+        }
+    }
+
+    void stateLost(Entry entry, ExitReason reason) {
+        outages.stateLost(entry.id(), reason);
+        eventLog.add(Level.WARN, "counts the lost state of", entry.id(), reason.describe());
     }
 
     /// Resumes a child whose move has failed.
@@ -304,6 +328,7 @@ final class LocalChildren {
                 passivated(entry);
             } else {
                 ended(entry, reason);
+                outages.failed(entry.id(), reason);
             }
             moves.done(key);
         }
@@ -418,6 +443,10 @@ final class LocalChildren {
                 // Callers would otherwise time out without learning why. Routers retry this reason.
                 String text = "child '" + entry.id() + "' failed to restart on " + node + ": " + reason.describe();
                 refuse(local, entry, new ExitReason.Overloaded(text, 0));
+                if (hasInheritedState(key) && local.restarts.keepsFailingToStart()) {
+                    // The state may be the cause.
+                    inherit(key, new Inheritance.Lost(reason));
+                }
             }
             postpone(entry, reason);
         }
@@ -547,9 +576,9 @@ final class LocalChildren {
     // ---- all at once
 
     /// Stops a child, since this node sees too few voters. Its record stays. That is not counted as a failure.
-    void suspend(Entry entry, QuorumGuard guard) {
+    void suspend(Entry entry, QuorumGuard guard, SuspendedStates states) {
         Duration shutdown = entry.spec().shutdown();
-        if (entry.state() == ChildState.CRASHED) {
+        if (entry.state() == ChildState.CRASHED && !paused.restartsByItself(entry)) {
             return;
         }
         if (entry.state() == ChildState.STOPPING && isTerminated(entry.key())) {
@@ -559,7 +588,9 @@ final class LocalChildren {
         process(entry).ifPresent(pid -> {
             release(pid);
             names.predecessor(entry.id(), pid);
-            guard.stop(pid, shutdown);
+            boolean hasState = entry.serves() || hasInheritedState(entry.key());
+            states.stop(entry, pid, entry.isHandoff() && hasState);
+            guard.awaitStop(pid, shutdown);
         });
         if (entry.state() == ChildState.STARTING && !local(entry.key()).hasRun) {
             notStarted(entry, guard.noQuorum());

@@ -7,6 +7,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
@@ -135,7 +136,9 @@ final class Merges {
             boolean confirms = node.understands(pid.node(), Feature.MERGE_RECEIPTS);
             Optional<Receipt> receipt =
                     confirms ? Optional.of(new Receipt(one.id, one.contained, Self.pid())) : Optional.empty();
-            Self.cast(server.get(), new Merge(running.id(), one.state, receipt));
+            Self.cast(
+                    server.get(),
+                    new Merge(running.id(), ProcessAccess.get().readableBy(node, pid.node(), one.state), receipt));
             return !confirms;
         } catch (WireException e) {
             eventLog.add(

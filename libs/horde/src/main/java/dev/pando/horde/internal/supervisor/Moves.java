@@ -9,10 +9,14 @@ import dev.pando.core.Handoff;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
@@ -42,16 +46,28 @@ import org.slf4j.event.Level;
 /// If the other node refuses or does not answer, the child resumes here. A node that is shutting down offers the
 /// same state to the next node instead. It drops the state only if no node accepts it.
 ///
+/// A child gets [#EXPORT_WAIT] to work off its mailbox and to send its deferred replies. Then it is suspended after
+/// its current message. Slots limit how many moves begin at once, and a slow move gives its slot up.
+///
 /// **Invariant.** The former owner's [Claim] wins until that owner gives it up. If the confirmation is lost and
 /// both nodes run the child, the copy on this node wins, as after a partition.
 final class Moves {
 
     private static final String LOST = "has lost the state of";
-    private static final int PARALLEL = 256;
-    private static final Duration PAUSE = Duration.ofMillis(10);
+    private static final int SLOTS = 256;
+    private static final Duration SLOT_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration EXPORT_WAIT = Duration.ofSeconds(2);
+    /// The back-off between two requests to a child that owes deferred replies.
+    private static final BackOff EXPORT_RETRY = new BackOff(Duration.ofMillis(10), Duration.ofMillis(500));
     /// The back-off between two rounds of offering a child to all nodes.
     private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final int ROUNDS_MAX = 8;
+
+    /// Timer: a move has had its slot for [#SLOT_TIMEOUT].
+    record SlotExpired(Ref move) implements Notice {}
+
+    /// Timer: a child has had its [#EXPORT_WAIT].
+    record ExportDue(Payload key, long step) implements Notice {}
 
     /// The operations of the server that moves need.
     interface Context {
@@ -74,6 +90,9 @@ final class Moves {
 
         /// The ids of the losing copies' states that a process has merged, see [Merges].
         List<Ref> mergedBy(Pid pid);
+
+        /// The state with which a child that does not run would start here.
+        Optional<Inheritance> inheritance(Payload key);
 
         /// Replicates pending changes to the peers now.
         void flush();
@@ -100,6 +119,13 @@ final class Moves {
     /// Moves that must wait because the child has only just arrived here, see [Context#isHeldByFormer].
     private final Map<Payload, Wish> early = new LinkedHashMap<>();
     private final Map<Payload, List<Runnable>> afterwards = new LinkedHashMap<>();
+    /// The moves that have a slot, by the id of their suspension.
+    private final Set<Ref> slots = new HashSet<>();
+    /// The moves whose wait is over, and that need a slot again.
+    private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
+    /// The processes that a drain has released, and that may not have forwarded their messages yet.
+    private final List<Pid> released = new ArrayList<>();
+
     private long steps;
 
     private record Wish(Payload key, Optional<NodeName> to) {}
@@ -126,6 +152,7 @@ final class Moves {
         /// The nodes on which the child did not start.
         final Set<NodeName> failedOn = new HashSet<>();
         int rounds;
+        int exportRefusals;
         Phase phase;
         /// Identifies the current phase, so that late messages from an earlier phase are ignored.
         long step;
@@ -170,7 +197,10 @@ final class Moves {
 
     /// Begins the next moves, up to the limit of concurrent moves.
     void advance() {
-        while (open.size() < PARALLEL && !queue.isEmpty()) {
+        while (slots.size() < SLOTS && !exportsDue.isEmpty()) {
+            exportAtOnce(exportsDue.remove());
+        }
+        while (slots.size() < SLOTS && !queue.isEmpty()) {
             Wish wish = queue.remove();
             Optional<Entry> entry = context.mine(wish.key());
             if (entry.filter(context::isHeldByFormer).isPresent()) {
@@ -182,6 +212,29 @@ final class Moves {
                 over(wish.key());
             }
         }
+    }
+
+    private void takeSlot(Move move) {
+        slots.add(move.suspension);
+        Self.sendAfter(SLOT_TIMEOUT, new SlotExpired(move.suspension));
+    }
+
+    void freeSlot(Ref move) {
+        if (slots.remove(move)) {
+            advance();
+        }
+    }
+
+    private void close(Move move) {
+        open.remove(move.key);
+        slots.remove(move.suspension);
+    }
+
+    /// Removes and returns the processes that have moved away in a drain.
+    List<Pid> takeReleased() {
+        List<Pid> all = List.copyOf(released);
+        released.clear();
+        return all;
     }
 
     /// Retries the moves that had to wait. Called after each update from a peer.
@@ -223,11 +276,16 @@ final class Moves {
         boolean running = entry.state() == ChildState.RUNNING;
         Phase phase = stateful ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
         Move move = new Move(entry, target.get(), cause(to), node.newRef(), phase);
+        move.inheritance = context.inheritance(entry.key());
         open.put(entry.key(), move);
+        takeSlot(move);
         Entry leaving = context.change(entry, ChildState.HANDING_OVER, stateful ? entry.pid() : Optional.empty());
         enter(move, phase);
         switch (phase) {
-            case SUSPENDING -> suspend(move, move.pid.orElseThrow());
+            case SUSPENDING -> {
+                suspend(move, Export.AFTER_REPLIES);
+                Self.sendAfter(EXPORT_WAIT, new ExportDue(move.key, move.step));
+            }
             case STOPPING -> stop(entry.spec(), move.pid.orElseThrow());
             case ADOPTING -> send(leaving, move);
         }
@@ -263,8 +321,27 @@ final class Moves {
         return state == ChildState.RUNNING || state == ChildState.PENDING;
     }
 
-    private void suspend(Move move, Pid pid) {
-        HandOver.suspend(node, pid, move.suspension, Self.pid());
+    private void suspend(Move move, Export when) {
+        ProcessAccess.get().suspend(node, move.pid.orElseThrow(), move.suspension, Self.pid(), when);
+    }
+
+    void exportDue(ExportDue due) {
+        exportsDue.add(due);
+        advance();
+    }
+
+    /// Ends the wait for a child, unless its target runs release 0.5, which would handle an unanswered call again.
+    private void exportAtOnce(ExportDue due) {
+        Move move = open.get(due.key());
+        if (move == null || move.step != due.step()) {
+            return;
+        }
+        NodeName target = move.target.node();
+        if (node.understands(target, Feature.PACKED_STATES)
+                || context.server(target).isEmpty()) {
+            takeSlot(move);
+            suspend(move, Export.AT_ONCE);
+        }
     }
 
     /// Handles a local child that has exported its state or refused to.
@@ -276,8 +353,12 @@ final class Moves {
         switch (outcome) {
             case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
             // The child still owes deferred replies, which it may send soon, so try again.
-            case HandOver.Outcome.Refused(ExitReason.Overloaded _) ->
-                Self.sendAfter(PAUSE, new SupervisorProtocol.SuspendAgain((String) key.value(), move.step));
+            case HandOver.Outcome.Refused(ExitReason.Overloaded _) -> {
+                Self.sendAfter(
+                        EXPORT_RETRY.delay(move.exportRefusals++),
+                        new SupervisorProtocol.SuspendAgain((String) key.value(), move.step));
+                freeSlot(move.suspension);
+            }
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
         }
@@ -294,7 +375,7 @@ final class Moves {
     void suspendAgain(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step) {
-            move.pid.ifPresent(pid -> suspend(move, pid));
+            suspend(move, Export.AFTER_REPLIES);
         }
     }
 
@@ -316,7 +397,7 @@ final class Moves {
                 })
                 .isPresent();
         if (!goesOn) {
-            open.remove(key);
+            close(move);
         } else if (move.phase == Phase.STOPPING) {
             enter(move, Phase.ADOPTING);
             context.mine(key).ifPresent(entry -> send(entry, move));
@@ -359,7 +440,8 @@ final class Moves {
         context.flush();
         try {
             Self.cast(
-                    move.target, new Adopt(entry, move.inheritance, Self.pid(), merged(move), Optional.of(move.cause)));
+                    move.target,
+                    new Adopt(entry, readableByTarget(move), Self.pid(), merged(move), Optional.of(move.cause)));
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
             if (context.isLeaving() && hasState(move)) {
@@ -369,6 +451,12 @@ final class Moves {
                 stay(move, why);
             }
         }
+    }
+
+    private Optional<Inheritance> readableByTarget(Move move) {
+        return move.inheritance.map(any -> any instanceof Inheritance.Of(Exported state)
+                ? new Inheritance.Of(ProcessAccess.get().readableBy(node, move.target.node(), state))
+                : any);
     }
 
     /// The ids of all states that the child includes when it starts on the target, with the exported one. They
@@ -399,12 +487,14 @@ final class Moves {
     void adopted(Entry now, Token former) {
         Move move = adopting((String) now.key().value(), former);
         if (move != null) {
-            open.remove(move.key);
+            close(move);
             context.mine(move.key).ifPresent(entry -> context.moved(entry, now));
-            move.pid
-                    .filter(_ -> !move.ended)
-                    .ifPresent(pid -> HandOver.release(
-                            node, pid, move.suspension, now.pid().orElseThrow()));
+            move.pid.filter(_ -> !move.ended).ifPresent(pid -> {
+                HandOver.release(node, pid, move.suspension, now.pid().orElseThrow());
+                if (context.isLeaving()) {
+                    released.add(pid);
+                }
+            });
             done(move.key);
         }
     }
@@ -413,7 +503,8 @@ final class Moves {
     void notAdopted(String id, Token former, ExitReason reason, boolean tried) {
         Move move = adopting(id, former);
         if (move != null) {
-            if (tried) {
+            // A start that has failed for an external cause may succeed in the next round.
+            if (tried && !RestartHistory.isExternal(reason)) {
                 move.failedOn.add(move.target.node());
             }
             refused(move, reason);
@@ -443,7 +534,9 @@ final class Moves {
             Self.sendAfter(
                     ROUND.delay(move.rounds++),
                     new SupervisorProtocol.OfferAgain((String) move.key.value(), move.step));
-        } else if (hasState(move) && another(entry.get(), Set.of()).isPresent()) {
+        } else if (hasState(move)
+                && !move.failedOn.isEmpty()
+                && another(entry.get(), Set.of()).isPresent()) {
             stateLost(move, reason);
             move.failedOn.clear();
             move.refusedBy.clear();
@@ -491,13 +584,17 @@ final class Moves {
 
     /// Cancels the move of a child that this node no longer owns.
     void drop(Payload key) {
-        if (open.remove(key) != null || early.containsKey(key)) {
+        Move move = open.get(key);
+        if (move != null) {
+            close(move);
+        }
+        if (move != null || early.containsKey(key)) {
             done(key);
         }
     }
 
     private void stay(Move move, ExitReason reason) {
-        open.remove(move.key);
+        close(move);
         // A draining node logs the number of remaining children instead.
         eventLog.add(
                 context.isLeaving() ? Level.DEBUG : Level.INFO,
@@ -507,7 +604,7 @@ final class Moves {
         context.mine(move.key).ifPresent(entry -> {
             Optional<Pid> pid = move.pid.filter(_ -> !move.ended);
             pid.ifPresent(suspended -> HandOver.resume(node, suspended, move.suspension));
-            context.stays(entry, pid, Optional.of(new Inheritance.Lost(reason)));
+            context.stays(entry, pid, move.inheritance);
         });
         done(move.key);
     }

@@ -3,6 +3,7 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Notice;
+import dev.pando.core.Restart;
 import dev.pando.core.Self;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
@@ -20,8 +21,9 @@ import org.slf4j.event.Level;
 /// Children that crashed too often. Confined to the server's process.
 ///
 /// Such a child is in state `CRASHED`. During its pause, requests for it fail with `Overloaded`, which the routers
-/// of all releases retry. The first request after the pause starts it. Only the owner knows of the pause, so the
-/// pause ends when another node takes the child over.
+/// of all releases retry. After the pause, a permanent child restarts by itself. Any other child, and each one under
+/// passivation, waits for the next request. Only the owner knows of the pause, so the pause ends when another node
+/// takes the child over.
 ///
 /// A node of release 0.2 never starts a crashed child again. Nodes of later releases remove that node's record of
 /// the child after a pause, so that the next request from any node finds no record and starts the child.
@@ -57,17 +59,26 @@ final class PausedChildren {
         pauses.put(entry.key(), new Pause(node.host().clock().nanos() + length.toNanos(), refusal(entry.id(), text)));
         // No node has to run the child, so losing its record would do no harm.
         records.waiveAck(entry);
-        awaitDemand(entry, length);
+        awaitRestart(entry, length);
     }
 
-    /// Leaves a child of this node stopped until a caller asks for it. With passivation, its record expires like
-    /// that of an idle child.
-    void awaitDemand(Entry entry, Duration pause) {
+    /// Leaves a child of this node stopped until its pause is over and it is needed. With passivation, its record
+    /// expires like that of an idle child.
+    void awaitRestart(Entry entry, Duration pause) {
         Entry crashed = records.change(entry, ChildState.CRASHED, Optional.empty());
-        Duration idle = options.passivateAfter();
-        if (idle.isPositive() && idle.compareTo(Node.FOREVER) < 0) {
-            Self.sendAfter(pause.plus(idle), new Expired(crashed.key(), crashed.version()));
+        if (restartsByItself(entry)) {
+            Self.sendAfter(pause, new SupervisorProtocol.Retry(crashed.id(), crashed.version()));
+        } else if (passivates()) {
+            Self.sendAfter(pause.plus(options.passivateAfter()), new Expired(crashed.key(), crashed.version()));
         }
+    }
+
+    boolean restartsByItself(Entry entry) {
+        return entry.spec().restart() == Restart.PERMANENT && !passivates();
+    }
+
+    private boolean passivates() {
+        return options.passivateAfter().isPositive() && options.passivateAfter().compareTo(Node.FOREVER) < 0;
     }
 
     /// Why a crashed child of this node may not start yet; empty after its pause.

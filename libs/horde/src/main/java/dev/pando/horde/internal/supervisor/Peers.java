@@ -40,6 +40,7 @@ final class Peers {
 
     private static final int CHUNK = 500;
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_RETENTION = Duration.ofMinutes(10);
     /// How long after its first peer a joining server expects to meet the others.
     private static final Duration JOIN_TIME = Duration.ofSeconds(2);
 
@@ -66,6 +67,8 @@ final class Peers {
 
     private final long awaitedUntilNanos;
     private final Set<Pid> left = new HashSet<>();
+    /// The servers that were draining when they were last seen, and when they were lost.
+    private final Map<Owner, Long> shutDown = new LinkedHashMap<>();
     /// The nodes whose servers this one has met within the [#JOIN_TIME].
     private final Set<NodeName> metWhileJoining = new HashSet<>();
 
@@ -233,7 +236,7 @@ final class Peers {
                     .ifPresent(absences -> Self.cast(server, envelope.apply(absences)));
         }
         tell(List.of(server), whole(), replica.tombstones());
-        Self.cast(server, envelope.apply(new Sync.Told(Self.pid())));
+        Self.cast(server, envelope.apply(new Sync.Told(Self.pid(), Optional.of(replica.latestEndedTakeOver()))));
         return true;
     }
 
@@ -249,12 +252,25 @@ final class Peers {
     }
 
     private Pid forget(Namesakes.Namesake<Sync.Introduction> lost) {
-        if (!left.remove(lost.server())) {
+        if (left.remove(lost.server())) {
+            noteShutdown(lost.server());
+        } else {
             labels.departed(lost.server().node());
         }
         labels.forget(lost.server());
         able.clear();
         return lost.server();
+    }
+
+    private void noteShutdown(Pid server) {
+        long now = node.host().clock().nanos();
+        shutDown.values().removeIf(since -> now - since > SHUTDOWN_RETENTION.toNanos());
+        shutDown.put(new Owner(server.node(), server.incarnation()), now);
+    }
+
+    /// Whether the last owner of a child has meant to hand it over.
+    boolean wasDraining(Entry orphan) {
+        return shutDown.containsKey(Owner.of(orphan));
     }
 
     /// Whether a server is the current one of its node. Updates from any other are stale.

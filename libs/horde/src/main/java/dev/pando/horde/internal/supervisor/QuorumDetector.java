@@ -56,11 +56,16 @@ final class QuorumDetector {
         return there.contains(node);
     }
 
+    /// Whether a majority is present, even if it does not count yet.
+    boolean seesMajority() {
+        return quorum.isMetBy(there);
+    }
+
     /// Checks the majority.
     ///
     /// @param ready whether this node may start children: all those that it has stopped have ended
     Change look(long nowNanos, boolean ready) {
-        if (!quorum.isMetBy(there)) {
+        if (!seesMajority()) {
             sinceNanos = OptionalLong.empty();
             boolean lost = met;
             met = false;

@@ -100,6 +100,12 @@ final class QuorumGuard implements Guard {
         return isMet() ? Optional.empty() : Optional.of(noQuorum());
     }
 
+    /// Whether this node has a quorum, or will have one once it has lasted.
+    @Override
+    public boolean seesMajority() {
+        return detector.seesMajority();
+    }
+
     private boolean isMet() {
         return detector.isMet();
     }
@@ -267,10 +273,9 @@ final class QuorumGuard implements Guard {
 
     // ---- children that are stopped here
 
-    /// Stops a child in the time that is left before other nodes may take it over.
-    void stop(Pid pid, Duration shutdown) {
+    /// Gives a child that was asked to stop the time that is left before other nodes may take it over.
+    void awaitStop(Pid pid, Duration shutdown) {
         stopping.add(pid);
-        Self.exit(pid, ExitReason.shutdown());
         hurry(pid, shutdown);
     }
 

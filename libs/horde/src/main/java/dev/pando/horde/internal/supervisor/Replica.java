@@ -37,6 +37,9 @@ final class Replica {
     /// turn out to be on a lost node: the update about a take-over can arrive before the loss is detected.
     private final Map<Payload, List<Entry>> rivals = new LinkedHashMap<>();
 
+    private long latestTakeOver;
+    private long latestEndedTakeOver;
+
     /// The record of a child before and after an update.
     record Change(Optional<Entry> before, Optional<Entry> after) {}
 
@@ -54,6 +57,7 @@ final class Replica {
 
     /// Sets the record of a child that this node owns.
     void put(Entry entry) {
+        latestTakeOver = Math.max(latestTakeOver, takeOverStamp(entry));
         @Nullable Entry before = entries.put(entry.key(), entry);
         if (before == null || before.isLost() != entry.isLost() || !before.hasOwnerOf(entry)) {
             uncount(before);
@@ -62,7 +66,29 @@ final class Replica {
     }
 
     private void drop(Payload key) {
-        uncount(entries.remove(key));
+        Entry dropped = entries.remove(key);
+        uncount(dropped);
+        if (dropped != null) {
+            takeOverEnded(takeOverStamp(dropped));
+        }
+    }
+
+    private static long takeOverStamp(Entry entry) {
+        return entry.claim().takeOvers() == 0 ? 0 : entry.claim().origin().stamp();
+    }
+
+    /// The timestamp of the latest take-over that this node has learned of; 0 if there is none.
+    long latestTakeOver() {
+        return Math.max(latestTakeOver, latestEndedTakeOver);
+    }
+
+    /// As [#latestTakeOver], among those whose record is gone; see [SuspendedStates].
+    long latestEndedTakeOver() {
+        return latestEndedTakeOver;
+    }
+
+    void takeOverEnded(long stamp) {
+        latestEndedTakeOver = Math.max(latestEndedTakeOver, stamp);
     }
 
     private void count(Entry entry) {

@@ -90,6 +90,11 @@ final class RestartHistory {
         return pause;
     }
 
+    /// Whether so many starts in a row have failed that their back-off has reached its maximum.
+    boolean keepsFailingToStart() {
+        return RETRY.delay(failedStarts).equals(RETRY.max());
+    }
+
     Duration delayAfterFailedStart() {
         return RETRY.delay(failedStarts++);
     }

@@ -72,6 +72,7 @@ final class SupervisorState implements Moves.Context {
     private final PendingStarts pending = new PendingStarts();
     private final LocalChildren children;
     private final FencedChildren fenced;
+    private final SuspendedStates suspendedStates;
     private final Guard guard;
     private final Failover failover;
     private final StartRouter router;
@@ -111,7 +112,19 @@ final class SupervisorState implements Moves.Context {
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer);
         this.children = new LocalChildren(
-                node, options, records, pending, merges, adoptions, moves, idle, paused, names, eventLog);
+                node,
+                options,
+                records,
+                pending,
+                merges,
+                adoptions,
+                moves,
+                idle,
+                paused,
+                names,
+                directory.outages(),
+                eventLog);
+        this.suspendedStates = new SuspendedStates(node, replica, records, children);
         this.fenced = new FencedChildren(records, children);
         this.failover = new Failover(
                 node,
@@ -214,7 +227,7 @@ final class SupervisorState implements Moves.Context {
 
     /// Runs after each message and signal, since any of them may have completed a drain.
     void afterMessage() {
-        shutdown.answerIfDone();
+        shutdown.answerIfDone(guard::seesMajority);
     }
 
     // ---- requests of callers
@@ -308,12 +321,13 @@ final class SupervisorState implements Moves.Context {
     void ended(Pid pid, ExitReason reason) {
         losers.ended(pid);
         if (!children.ended(pid, reason)) {
+            suspendedStates.ended(pid, reason);
             guard.stopped(pid);
         }
     }
 
     void suspended(HandOver.Suspended suspended) {
-        if (!losers.suspended(suspended)) {
+        if (!losers.suspended(suspended) && !suspendedStates.exported(suspended)) {
             children.key(suspended.server())
                     .ifPresent(key -> moves.suspended(key, suspended.id(), suspended.outcome()));
         }
@@ -353,6 +367,10 @@ final class SupervisorState implements Moves.Context {
     }
 
     // ---- children that move
+
+    Moves moves() {
+        return moves;
+    }
 
     /// Adopts a child that a reachable node hands over.
     private void adopt(SupervisorProtocol.Adopt adopt) {
@@ -397,6 +415,11 @@ final class SupervisorState implements Moves.Context {
     }
 
     @Override
+    public Optional<Inheritance> inheritance(Payload key) {
+        return children.inheritance(key);
+    }
+
+    @Override
     public void flush() {
         peers.flush();
     }
@@ -419,11 +442,14 @@ final class SupervisorState implements Moves.Context {
     public void stays(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance) {
         if (pid.isPresent()) {
             children.resume(entry, pid.get());
-        } else if (isLeaving()) {
+            return;
+        }
+        inheritance.ifPresent(state -> children.inherit(entry.key(), state));
+        if (isLeaving()) {
             // Another node starts the child once this node is gone.
             records.change(entry, ChildState.PENDING, Optional.empty());
         } else {
-            children.launch(entry.key(), inheritance);
+            children.launch(entry.key());
         }
     }
 
@@ -446,6 +472,7 @@ final class SupervisorState implements Moves.Context {
         peers.told(told.server());
         records.told(told.server());
         fenced.synced(told.server());
+        suspendedStates.synced(told);
         guard.here(told.server());
         if (peers.isInformed()) {
             settleAll();
@@ -539,6 +566,11 @@ final class SupervisorState implements Moves.Context {
     private void giveUp(Entry mine, Entry winner) {
         Optional<Pid> process = mine.pid();
         List<Ref> merged = process.map(merges::mergedBy).orElse(List.of());
+        if (mine.state() == ChildState.SUSPENDED
+                && mine.isHandoff()
+                && winner.claim().takeOvers() > mine.claim().takeOvers()) {
+            children.stateLost(mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
+        }
         children.lost(mine);
         records.giveUp(mine);
         process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));
@@ -645,10 +677,10 @@ final class SupervisorState implements Moves.Context {
                 one,
                 directory.supervisor(),
                 mine.isEmpty() ? "" : ", and stops the " + mine.size() + " that it has");
-        mine.forEach(entry -> {
-            moves.drop(entry.key());
-            children.suspend(entry, one);
-        });
+        suspendedStates.quorumLost();
+        // In two passes, because the end of one move begins the next.
+        mine.forEach(entry -> children.suspend(entry, one, suspendedStates));
+        mine.forEach(entry -> moves.drop(entry.key()));
         pending.ids().forEach(id -> pending.refuse(id, one.noQuorum()));
     }
 
@@ -662,12 +694,6 @@ final class SupervisorState implements Moves.Context {
                 one,
                 directory.supervisor(),
                 suspended.isEmpty() ? "" : ". It restarts the " + suspended.size() + " that it had stopped");
-        suspended.forEach(entry -> {
-            if (entry.isTemporary()) {
-                children.end(entry.key());
-            } else {
-                children.launch(entry.key());
-            }
-        });
+        suspended.forEach(suspendedStates::resume);
     }
 }

@@ -52,6 +52,8 @@ sealed interface Sync {
     record News(Pid server, List<Entry> entries, List<Tombstone> tombstones) implements Sync {}
 
     /// Ends the initial sync: the sender has sent all its records.
+    ///
+    /// @param latestEndedTakeOver see [SuspendedStates]; empty from release 0.5 or earlier
     @WireName("dev.pando.horde.Sync$Told")
-    record Told(Pid server) implements Sync {}
+    record Told(Pid server, Optional<Long> latestEndedTakeOver) implements Sync {}
 }

@@ -21,7 +21,8 @@
 /// The life of a child:
 /// - [StartRouter], [PendingStarts], [ForwardedRequests]: route a request for a child to its node
 /// - [LocalChildren], [RestartHistory]: start, restart and stop the children of this node
-/// - [PausedChildren]: children that crashed too often, and start again on demand
+/// - [PausedChildren]: children that crashed too often, and restart after a pause
+/// - [Outages]: the children that are down and the states that were lost, for health checks
 /// - [IdleChildren]: passivates idle children
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
@@ -46,6 +47,7 @@
 /// Quorum:
 /// - [Guard], [QuorumGuard]: whether this node may run children, and take others over
 /// - [QuorumDetector], [FailureReports]: which voters this node sees, and which owners the voters cannot reach
+/// - [SuspendedStates]: keeps the states of children while there is no quorum
 /// - [PendingTakeOvers]: take-overs that wait for a majority of the voters
 @NullMarked
 package dev.pando.horde.internal.supervisor;

@@ -1,0 +1,55 @@
+package dev.pando.horde.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.supervisor.ChildDirectory;
+import java.util.Optional;
+import java.util.function.Function;
+/// Gives health checks and meters what [DistributedSupervisor] keeps out of its public API. That class registers
+/// itself here when it is initialized. No method blocks.
+import org.jspecify.annotations.Nullable;
+
+public final class SupervisorAccess {
+
+    /// A problem of some children, with the description of one of them.
+    public record Finding(long count, String example) {}
+
+    private static volatile @Nullable Function<DistributedSupervisor, ChildDirectory> directories;
+
+    private SupervisorAccess() {}
+
+    public static void register(Function<DistributedSupervisor, ChildDirectory> source) {
+        directories = source;
+    }
+
+    /// Declares that the children are the shards of entities, which have health checks of their own.
+    public static void markAsShards(DistributedSupervisor supervisor) {
+        directory(supervisor).markAsShards();
+    }
+
+    /// `false` after [#markAsShards].
+    public static boolean hasWorkers(DistributedSupervisor supervisor) {
+        return directory(supervisor).hasWorkers();
+    }
+
+    /// The children, on any node, that are paused or have not run for 5 seconds.
+    public static Optional<Finding> down(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().down();
+    }
+
+    /// How many states this node knows to be lost without a crash. One node counts each loss, mostly the one that
+    /// restarts the child.
+    public static long lostStates(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().lostStates();
+    }
+
+    /// The latest series of those losses, until there has been none for 15 minutes.
+    public static Optional<Finding> recentLosses(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().recentLosses();
+    }
+
+    private static ChildDirectory directory(DistributedSupervisor supervisor) {
+        return requireNonNull(directories).apply(supervisor);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.NodeName;
+import dev.pando.core.spi.Clock;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.SupervisorAccess.Finding;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/// The children that are down, and the states that were lost, for health checks and meters. It outlives the server.
+/// Only the server changes it; any thread may read it.
+public final class Outages {
+
+    /// A start, a move or a failover without a quorum is over within this time.
+    private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
+
+    private static final Duration LOSS_REPORT_PERIOD = Duration.ofMinutes(15);
+
+    /// @param cause known only to the child's node
+    private record Outage(Entry child, long sinceNanos, Optional<ExitReason> cause) {
+
+        String describe() {
+            NodeName owner = child.claim().owner();
+            String state = switch (child.state()) {
+                case CRASHED -> "has crashed too often on " + owner;
+                case LOST_OWNER -> "has lost its node " + owner + ", and no other node has taken it over";
+                case SUSPENDED -> "waits for a quorum on " + owner;
+                case STARTING -> "has not finished its start on " + owner;
+                case PENDING, RUNNING, HANDING_OVER, STOPPING -> "waits for its restart on " + owner;
+            };
+            return "'" + child.id() + "' " + state
+                    + cause.map(why -> ": " + why.describe()).orElse("");
+        }
+    }
+
+    private record Losses(long total, long recent, long lastNanos, String last) {}
+
+    private final Clock clock;
+    private final ConcurrentMap<String, Outage> outages = new ConcurrentHashMap<>();
+    private volatile Losses losses = new Losses(0, 0, 0, "");
+
+    public Outages(Clock clock) {
+        this.clock = clock;
+    }
+
+    void changed(Entry child) {
+        if (child.serves() || child.state() == ChildState.STOPPING || (child.isLost() && child.isTemporary())) {
+            outages.remove(child.id());
+        } else {
+            outages.merge(
+                    child.id(),
+                    new Outage(child, clock.nanos(), Optional.empty()),
+                    (known, _) -> new Outage(child, known.sinceNanos(), known.cause()));
+        }
+    }
+
+    void failed(String id, ExitReason cause) {
+        outages.computeIfPresent(id, (_, known) -> new Outage(known.child(), known.sinceNanos(), Optional.of(cause)));
+    }
+
+    void removed(String id) {
+        outages.remove(id);
+    }
+
+    void clear() {
+        outages.clear();
+    }
+
+    void stateLost(String id, ExitReason reason) {
+        losses = new Losses(
+                lostStates() + 1,
+                recentLosses().map(Finding::count).orElse(0L) + 1,
+                clock.nanos(),
+                "'" + id + "': " + reason.describe());
+    }
+
+    public Optional<Finding> down() {
+        long now = clock.nanos();
+        List<Outage> down = outages.values().stream()
+                .filter(one -> one.child().crashed() || now - one.sinceNanos() >= DOWN_AFTER.toNanos())
+                .toList();
+        return down.stream()
+                .min(Comparator.comparing((Outage one) -> one.cause().isEmpty())
+                        .thenComparing(one -> one.child().id()))
+                .map(example -> new Finding(down.size(), example.describe()));
+    }
+
+    public long lostStates() {
+        return losses.total();
+    }
+
+    public Optional<Finding> recentLosses() {
+        Losses known = losses;
+        return known.recent() > 0 && clock.nanos() - known.lastNanos() < LOSS_REPORT_PERIOD.toNanos()
+                ? Optional.of(new Finding(known.recent(), known.last()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.pando.observer.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.ClusterConfig;
+import dev.pando.core.Cast;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.GenServer;
+import dev.pando.core.Handoff;
+import dev.pando.core.Node;
+import dev.pando.core.Protocols;
+/// Workers that are down or have lost their states are warnings, and never make their node unready.
+import dev.pando.core.Restart;
+import dev.pando.core.Step;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Placement;
+import dev.pando.horde.SupervisorOptions;
+import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Poll;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+final class WorkerHealthTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    record Fail() implements Cast {}
+
+    record Room() implements GenServer<Fail, Integer>, Handoff.AsIs<Integer> {
+        @Override
+        public Integer init() {
+            return 0;
+        }
+
+        @Override
+        public Integer export(Integer state) {
+            throw new IllegalStateException("cannot export");
+        }
+
+        @Override
+        public Step<Integer> handle(Fail fail, Integer state) {
+            throw new IllegalStateException("cannot handle");
+        }
+    }
+
+    private final List<Integer> ports = FreePorts.take(2);
+
+    private DistributedSupervisor join(Node node, int index) {
+        ClusterConfig config = ClusterConfig.of("game")
+                .cookie("at-least-16-characters")
+                .listen("127.0.0.1", ports.get(index))
+                .hosts(List.of("127.0.0.1:" + ports.getFirst()));
+        return DistributedSupervisor.start(
+                Cluster.join(node, config),
+                "rooms",
+                SupervisorOptions.of(Placement.consistentHash()).intensity(0, TIMEOUT));
+    }
+
+    @Test
+    void checksAndMetersNameADownWorkerAndALostState() {
+        try (Node alpha = Node.start("alpha", Protocols.of(Room.class));
+                Node beta = Node.start("beta", Protocols.of(Room.class))) {
+            DistributedSupervisor leaving = join(alpha, 0);
+            leaving.startOrGet(ChildSpec.of("hall", new Room()).restart(Restart.TRANSIENT));
+            DistributedSupervisor staying = join(beta, 1);
+            HealthChecks health = HealthChecks.of(beta).supervisor(staying);
+            var meters = new SimpleMeterRegistry();
+            health.bindTo(meters);
+            Poll.until(() ->
+                    staying.lookup("hall").isPresent() && health.problems().isEmpty());
+
+            assertThat(leaving.drain(TIMEOUT)).isZero();
+            beta.cast(staying.via("hall"), new Fail());
+
+            Poll.eventually(() -> assertThat(health.problems())
+                    .allMatch(problem -> problem.severity() == HealthProblem.Severity.WARNING)
+                    .map(HealthProblem::toString)
+                    .satisfiesExactly(
+                            lost -> assertThat(lost).contains("rooms.states-lost", "'hall'", "cannot export"),
+                            down -> assertThat(down).contains("rooms.workers-down", "'hall'", "cannot handle")));
+            assertThat(meters.get("pando.workers.down").gauge().value()).isOne();
+            assertThat(meters.get("pando.workers.states.lost").functionCounter().count())
+                    .isOne();
+        }
+    }
+}
