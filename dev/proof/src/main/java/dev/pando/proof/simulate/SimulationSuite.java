@@ -24,6 +24,9 @@ enum SimulationSuite {
     /// Workers that end when they have nothing to do, under faults: each request is answered, none is handled again
     /// because the worker that had handled it has ended, and all nodes forget the workers.
     PASSIVATION,
+    /// Generated servers with `Handoff` through restarts, scaling, drains and pauses: no state is lost, no message is
+    /// handled twice, and no worker stays down.
+    WORKERS,
     /// Servers whose state survives a crash, while nodes, network and store fail: each request that was answered is
     /// in the state, and none is there twice.
     DURABLE,
@@ -129,6 +132,7 @@ enum SimulationSuite {
             case GROUPS -> new SimulatedGroups().run(trial);
             case ROUTER -> new SimulatedRouter().run(trial);
             case PASSIVATION -> new SimulatedPassivation().run(trial);
+            case WORKERS -> new SimulatedWorkers(trial).run();
             case DURABLE -> new SimulatedDurable().run(trial);
             case CROSSING -> new SimulatedCrossing().run(trial);
             case SINGLETON -> new SimulatedSingletons(trial).run();
