@@ -1,15 +1,14 @@
 package dev.pando.observer.http;
 
-import dev.pando.horde.internal.SupervisorAccess;
-import java.util.stream.Stream;
-import io.micrometer.core.instrument.FunctionCounter;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.spi.Shutdown;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.observer.http.HealthProblem.Severity;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -25,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The health of a node: one set of named checks behind `/ready`, `/metrics`, `pando status` and the console.
@@ -62,15 +62,21 @@ public final class HealthChecks implements MeterBinder {
 
     private final Node node;
     private final SortedMap<String, Check> checks;
-    private final List<Inhibition> inhibitions; private final List<DistributedSupervisor> supervisors;
+    private final List<Inhibition> inhibitions;
+    private final List<DistributedSupervisor> supervisors;
     private final Map<String, CheckRun> runs = new TreeMap<>();
     private volatile @Nullable Scrape scrape;
     private volatile boolean stopping;
 
-    private HealthChecks(Node node, SortedMap<String, Check> checks, List<Inhibition> inhibitions, List<DistributedSupervisor> supervisors) {
+    private HealthChecks(
+            Node node,
+            SortedMap<String, Check> checks,
+            List<Inhibition> inhibitions,
+            List<DistributedSupervisor> supervisors) {
         this.node = node;
         this.checks = checks;
-        this.inhibitions = inhibitions; this.supervisors = supervisors;
+        this.inhibitions = inhibitions;
+        this.supervisors = supervisors;
     }
 
     /// No checks yet: the node is ready until it shuts down.
@@ -119,18 +125,28 @@ public final class HealthChecks implements MeterBinder {
     /// | `NAME.majority` | critical | this node sees no majority of the voters |
     /// | `NAME.placement` | critical | the supervisor does not run here, or all nodes are drained |
     /// | `NAME.workers-down` | warning | a worker on any node is paused, or has not run for 5 seconds |
-        /// | `NAME.states-lost` | warning | this node has counted a state as lost in the last 15 minutes |
-        /// | `NAME.drained` | info | this node is drained |
+    /// | `NAME.states-lost` | warning | this node has counted a state as lost in the last 15 minutes |
+    /// | `NAME.drained` | info | this node is drained |
     public HealthChecks supervisor(DistributedSupervisor supervisor) {
         String name = supervisor.name();
         HealthChecks checks = check(name + ".majority", () -> ClusterChecks.majority(supervisor))
                 .check(name + ".placement", () -> ClusterChecks.placement(supervisor))
-                .check(name + ".drained", Severity.INFO, () -> ClusterChecks.drained(supervisor, node.name()))
-; if (!SupervisorAccess.hasWorkers(supervisor)) { return checks; }
-return checks.check(name + ".workers-down", Severity.WARNING, () -> ClusterChecks.down(supervisor))
-.check(name + ".states-lost", Severity.WARNING, () -> ClusterChecks.lostStates(supervisor)).withMetersOf(List.of(supervisor)); }
+                .check(name + ".drained", Severity.INFO, () -> ClusterChecks.drained(supervisor, node.name()));
+        if (!SupervisorAccess.hasWorkers(supervisor)) {
+            return checks;
+        }
+        return checks.check(name + ".workers-down", Severity.WARNING, () -> ClusterChecks.down(supervisor))
+                .check(name + ".states-lost", Severity.WARNING, () -> ClusterChecks.lostStates(supervisor))
+                .withMetersOf(List.of(supervisor));
+    }
 
-private HealthChecks withMetersOf(List<DistributedSupervisor> more) { return new HealthChecks(node, checks, inhibitions, Stream.concat(supervisors.stream(), more.stream()).toList()); }
+    private HealthChecks withMetersOf(List<DistributedSupervisor> more) {
+        return new HealthChecks(
+                node,
+                checks,
+                inhibitions,
+                Stream.concat(supervisors.stream(), more.stream()).toList());
+    }
 
     /// Hides a symptom while its cause fails, so that operators see only the cause. A cause never hides a problem of
     /// higher severity.
@@ -209,7 +225,7 @@ private HealthChecks withMetersOf(List<DistributedSupervisor> more) { return new
     /// Registers the gauges `pando.ready` and `pando.health.problem`, which are 0 or 1. Both have the tag `node`; the
     /// second one also has `check` and `severity`. Reasons are no tags, since they vary without limit.
     ///
-        /// Each [#supervisor] adds the gauge `pando.workers.down` and the counter `pando.workers.states.lost`, with the
+    /// Each [#supervisor] adds the gauge `pando.workers.down` and the counter `pando.workers.states.lost`, with the
     /// tags `node` and `supervisor`.
     @Override
     public void bindTo(MeterRegistry registry) {
@@ -224,13 +240,23 @@ private HealthChecks withMetersOf(List<DistributedSupervisor> more) { return new
                 .description("1 while a health check fails")
                 .tags(tags.and("check", name, "severity", check.severity().label()))
                 .register(registry));
-supervisors.forEach(supervisor -> bind(supervisor, registry, tags.and("supervisor", supervisor.name()))); }
+        supervisors.forEach(supervisor -> bind(supervisor, registry, tags.and("supervisor", supervisor.name())));
+    }
 
-private static void bind(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
-Gauge.builder("pando.workers.down", () -> SupervisorAccess.down(supervisor).map(SupervisorAccess.Finding::count).orElse(0L))
-.description("workers on any node that are paused, or have not run for 5 seconds").tags(tags).register(registry);
-FunctionCounter.builder("pando.workers.states.lost", supervisor, SupervisorAccess::lostStates)
-.description("states of workers that a move or the loss of the quorum has lost").tags(tags).register(registry); }
+    private static void bind(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
+        Gauge.builder(
+                        "pando.workers.down",
+                        () -> SupervisorAccess.down(supervisor)
+                                .map(SupervisorAccess.Finding::count)
+                                .orElse(0L))
+                .description("workers on any node that are paused, or have not run for 5 seconds")
+                .tags(tags)
+                .register(registry);
+        FunctionCounter.builder("pando.workers.states.lost", supervisor, SupervisorAccess::lostStates)
+                .description("states of workers that a move or the loss of the quorum has lost")
+                .tags(tags)
+                .register(registry);
+    }
 
     private boolean fails(Predicate<HealthProblem> wanted) {
         Scrape last = scrape;
