@@ -251,9 +251,9 @@ public final class Rules {
                 && user.startsWith("dev.pando.entities")) {
             return true;
         }
-        // Entities compare the types of their builds.
-        if (internal.getPackageName().equals("dev.pando.core.internal.schema")
-                && user.startsWith("dev.pando.entities")) {
+        // Entities and workers compare the types of their builds.
+        if (internal.getPackageName().matches("dev\\.pando\\.core\\.internal\\.(schema|manifest)")
+                && user.matches("dev\\.pando(\\.(entities|horde|testkit).*)?")) {
             return true;
         }
         // The suite of entities reads their simulated database, and injects bugs into it.

@@ -1,5 +1,6 @@
 package dev.pando.entities.internal.base;
 
+import dev.pando.core.internal.manifest.Section;
 import dev.pando.core.wire.WireName;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.AnnotatedElement;
@@ -23,12 +24,6 @@ import org.jspecify.annotations.Nullable;
 /// This is a stored format. It has no field names and no widths, so a component may be renamed, change between `int`
 /// and `long`, or be wrapped in a record.
 public final class EntityId {
-
-    /// A value in an id, as a manifest describes it.
-    ///
-    /// @param name with those of the enclosing components
-    /// @param constants sorted; empty unless the type is `enum`
-    public record Component(String name, String type, List<String> constants) {}
 
     /// A component that is either a value with a parser, or a record.
     ///
@@ -90,15 +85,15 @@ public final class EntityId {
     }
 
     /// The values of the id, in their order.
-    public List<Component> components() {
-        List<Component> components = new ArrayList<>();
+    public List<Section.IdComponent> components() {
+        List<Section.IdComponent> components = new ArrayList<>();
         for (Part part : parts) {
             String name = part.accessor().getName();
             Class<?> type = MethodType.methodType(part.accessor().getReturnType())
                     .unwrap()
                     .returnType();
             if (part.nested() == null) {
-                components.add(new Component(
+                components.add(new Section.IdComponent(
                         name,
                         type.isEnum() ? "enum" : type.getSimpleName(),
                         part.constants().stream().sorted().toList()));
@@ -106,7 +101,7 @@ public final class EntityId {
                 part.nested()
                         .components()
                         .forEach(inner -> components.add(
-                                new Component(name + "." + inner.name(), inner.type(), inner.constants())));
+                                new Section.IdComponent(name + "." + inner.name(), inner.type(), inner.constants())));
             }
         }
         return components;

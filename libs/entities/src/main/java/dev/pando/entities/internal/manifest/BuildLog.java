@@ -1,5 +1,11 @@
 package dev.pando.entities.internal.manifest;
 
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.Comparison;
+import dev.pando.core.internal.manifest.Manifest;
+import dev.pando.core.internal.manifest.ManifestText;
+import dev.pando.core.internal.manifest.Renames;
+import dev.pando.core.internal.manifest.Section;
 import dev.pando.sql.internal.entities.Deployment;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,18 +1,17 @@
 package dev.pando.entities.internal.manifest;
 
 import dev.pando.Entity;
-import dev.pando.core.Call;
-import dev.pando.core.DurableServer;
-import dev.pando.core.GenServer;
-import dev.pando.core.Handoff;
 import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.manifest.Manifest;
+import dev.pando.core.internal.manifest.ManifestText;
+import dev.pando.core.internal.manifest.Section;
+import dev.pando.core.internal.manifest.Sections;
 import dev.pando.core.internal.schema.Naming;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
 import dev.pando.core.wire.Codec;
 import dev.pando.core.wire.StateMigration;
 import dev.pando.core.wire.WireException;
-import dev.pando.core.wire.WireNames;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.Kinds;
@@ -33,9 +32,6 @@ import org.slf4j.LoggerFactory;
 public record Manifests(Codec codec, Kinds kinds) {
 
     private static final Logger log = LoggerFactory.getLogger(Manifests.class);
-
-    private static final Comparator<Section.Message> ORDER =
-            Comparator.comparing(Section.Message::isJob).thenComparing(message -> ManifestText.type(message.type()));
 
     /// The regional kinds, or the others.
     public Manifest ofGroup(boolean regional) {
@@ -80,8 +76,11 @@ public record Manifests(Codec codec, Kinds kinds) {
                 kind.name,
                 StoredNames.classNameOf(kind.type),
                 kind.id.components(),
-                kind.inMemory ? Optional.empty() : Optional.of(argument(types, kind.type, Entity.class, 1)),
-                messages(types, Stream.concat(Stream.of(argument(types, kind.type, Entity.class, 0)), others)),
+                kind.inMemory ? Optional.empty() : Optional.of(Sections.argument(types, kind.type, Entity.class, 1)),
+                Sections.messages(
+                        types,
+                        Stream.concat(Stream.of(Sections.argument(types, kind.type, Entity.class, 0)), others),
+                        JobClasses::isJobOrAction),
                 types.declarations(),
                 formers(types, prototype.stateMigrations()),
                 formers(types, prototype.messageMigrations()));
@@ -91,43 +90,10 @@ public record Manifests(Codec codec, Kinds kinds) {
         return kind.handlesClass(type) || JobClasses.isJobOrAction(type);
     }
 
-    /// Processes know their types by their full names.
     private Section section(Class<?> protocol) {
         WireAccess.Describer types = WireAccess.get().describer(codec, Naming.EXACT);
-        Stream<TypeRef> roots = Stream.of(types.describe(protocol), argument(types, protocol, GenServer.class, 0));
-        return new Section(
-                Section.Owner.PROTOCOL,
-                WireNames.of(protocol),
-                StoredNames.classNameOf(protocol),
-                List.of(),
-                Stream.of(DurableServer.class, Handoff.class)
-                        .filter(stateful -> stateful.isAssignableFrom(protocol))
-                        .findFirst()
-                        .map(stateful -> argument(types, protocol, stateful, 1)),
-                messages(types, roots),
-                types.declarations(),
-                formers(types, Prototype.of(protocol).stateMigrations()),
-                List.of());
-    }
-
-    private static List<Section.Message> messages(WireAccess.Describer types, Stream<TypeRef> roots) {
-        return roots.filter(root -> !root.equals(TypeRef.Scalar.ANY))
-                .flatMap(root -> root instanceof TypeRef.Named(List<String> cases)
-                        ? cases.stream().map(key -> message(types, key))
-                        : Stream.of(new Section.Message(false, root, TypeRef.Scalar.VOID)))
-                .distinct()
-                .sorted(ORDER)
-                .toList();
-    }
-
-    private static Section.Message message(WireAccess.Describer types, String key) {
-        Class<?> type = types.classOf(key);
-        TypeRef answer = Call.class.isAssignableFrom(type) ? argument(types, type, Call.class, 0) : TypeRef.Scalar.VOID;
-        return new Section.Message(JobClasses.isJobOrAction(type), new TypeRef.Named(List.of(key)), answer);
-    }
-
-    private static TypeRef argument(WireAccess.Describer types, Class<?> owner, Class<?> ancestor, int index) {
-        return types.describe(new WireAccess.Argument(owner, ancestor, index));
+        return Sections.ofProtocol(
+                codec, protocol, formers(types, Prototype.of(protocol).stateMigrations()), JobClasses::isJobOrAction);
     }
 
     private static List<Schema> formers(WireAccess.Describer types, List<StateMigration<?>> migrations) {

@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.manifest;
 
 import dev.pando.Entity;
+import dev.pando.core.internal.manifest.Manifest;
 import dev.pando.core.internal.schema.Naming;
 import dev.pando.core.wire.WireNames;
 import dev.pando.entities.internal.base.Kind;

@@ -1,16 +1,16 @@
 package dev.pando.entities.internal.upgrade;
 
 import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.Evidence;
+import dev.pando.core.internal.manifest.Manifest;
+import dev.pando.core.internal.manifest.Section;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.TypeRef;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.manifest.BuildLog;
 import dev.pando.entities.internal.manifest.BuildLog.Build;
-import dev.pando.entities.internal.manifest.Change;
-import dev.pando.entities.internal.manifest.Evidence;
-import dev.pando.entities.internal.manifest.Manifest;
-import dev.pando.entities.internal.manifest.Section;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.pando.entities.internal.upgrade;
 
 import dev.pando.IncompatibleTypesException;
 import dev.pando.core.StateStoreException;
+import dev.pando.core.internal.manifest.Manifest;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.manifest.BuildLog;
-import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.entities.internal.manifest.Manifests;
 import dev.pando.sql.internal.entities.Deployment;
 import dev.pando.sql.internal.entities.EntityStore;

@@ -3,9 +3,9 @@ package dev.pando.entities.internal.upgrade;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.internal.WireAccess.Decoded;
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.Manifest;
 import dev.pando.core.internal.schema.Form;
-import dev.pando.entities.internal.manifest.Change;
-import dev.pando.entities.internal.manifest.Manifest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

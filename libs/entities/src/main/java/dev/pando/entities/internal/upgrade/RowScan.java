@@ -2,11 +2,11 @@ package dev.pando.entities.internal.upgrade;
 
 import dev.pando.Entity;
 import dev.pando.core.internal.LogLimiter;
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.Manifest;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Kind;
 import dev.pando.entities.internal.base.StoredText;
-import dev.pando.entities.internal.manifest.Change;
-import dev.pando.entities.internal.manifest.Manifest;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.StoredItem;

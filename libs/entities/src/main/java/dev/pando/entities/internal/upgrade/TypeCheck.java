@@ -1,13 +1,13 @@
 package dev.pando.entities.internal.upgrade;
 
 import dev.pando.IncompatibleTypesException;
+import dev.pando.core.internal.manifest.AddressChanges;
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.Manifest;
+import dev.pando.core.internal.manifest.Section;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Times;
-import dev.pando.entities.internal.manifest.AddressChanges;
 import dev.pando.entities.internal.manifest.BuildLog.Build;
-import dev.pando.entities.internal.manifest.Change;
-import dev.pando.entities.internal.manifest.Manifest;
-import dev.pando.entities.internal.manifest.Section;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Leaseholder;
 import java.util.ArrayList;

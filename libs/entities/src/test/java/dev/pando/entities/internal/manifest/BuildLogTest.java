@@ -2,6 +2,8 @@ package dev.pando.entities.internal.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.ManifestText;
 import dev.pando.core.internal.schema.Form;
 import java.util.List;
 import java.util.Map;

@@ -9,13 +9,15 @@ import dev.pando.Entity;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Step;
+import dev.pando.core.internal.manifest.Manifest;
+import dev.pando.core.internal.manifest.ManifestText;
+import dev.pando.core.internal.manifest.Section;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.TypeRef;
 import dev.pando.core.wire.RemovedFields;
 import dev.pando.core.wire.StateMigration;
 import dev.pando.core.wire.WireDefault;
 import dev.pando.core.wire.WireName;
-import dev.pando.entities.internal.base.EntityId;
 import dev.pando.entities.internal.base.Kinds;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -110,7 +112,7 @@ final class ManifestTextTest {
                 Section.Owner.REGIONAL_ENTITY,
                 name,
                 member,
-                List.of(new EntityId.Component(name, "enum", List.of(member))),
+                List.of(new Section.IdComponent(name, "enum", List.of(member))),
                 Optional.of(type),
                 List.of(),
                 new TreeMap<>(Map.of(name, record)),

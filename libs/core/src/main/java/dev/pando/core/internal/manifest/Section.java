@@ -1,9 +1,8 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
-import dev.pando.entities.internal.base.EntityId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,7 +16,7 @@ public record Section(
         Owner owner,
         String name,
         String className,
-        List<EntityId.Component> id,
+        List<IdComponent> id,
         Optional<TypeRef> state,
         List<Message> messages,
         SortedMap<String, Declaration> declarations,
@@ -29,6 +28,12 @@ public record Section(
         REGIONAL_ENTITY,
         PROTOCOL
     }
+
+    /// A value in the id of an entity.
+    ///
+    /// @param name with those of the enclosing components
+    /// @param constants sorted; empty unless the type is `enum`
+    public record IdComponent(String name, String type, List<String> constants) {}
 
     /// One class of request, job or action.
     public record Message(boolean isJob, TypeRef type, TypeRef answer) {}

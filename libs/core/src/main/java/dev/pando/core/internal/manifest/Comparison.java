@@ -1,4 +1,4 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *            the writer can write or read.
  */
 /// Lists what one build cannot read of another's kind. It is a pure function.
-final class Comparison {
+public final class Comparison {
 
     /// The ways in which a build reads the values of one role.
     private record Readers(Schema today, List<Schema> migrations) {
@@ -77,7 +77,7 @@ final class Comparison {
     /// Empty if the reader does not have the kind.
     ///
     /// @param writersParent the kind as it was before the writer's first deploy
-    static List<Change> of(Section writer, Optional<Section> writersParent, Manifest reader, Renames renames) {
+    public static List<Change> of(Section writer, Optional<Section> writersParent, Manifest reader, Renames renames) {
         return reader.section(writer.name())
                 .filter(section -> !section.equals(writer))
                 .map(section -> new Comparison(writer, writersParent, section, reader, renames).changes())
@@ -243,7 +243,7 @@ final class Comparison {
     }
 
     private void add(Change.Scope scope, String subject, Fit fit, Readers readers) {
-        var found = new FitChanges(fit, scope, subject, readerBuild);
+        var found = new FitChanges(fit, scope, subject, readerBuild, FitChanges.Advice.ofEntities(scope.role()));
         changes.addAll(readers.isMigration(fit) ? found.ofMigration() : found.ofTodaysType(renames));
     }
 

@@ -1,4 +1,4 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.TypeRef;
@@ -14,12 +14,22 @@ import java.util.Set;
 ///
 /// States keep removed fields for ever, so a healthy row can have one unknown field and lack another. The two are
 /// related only if one deploy has removed the first and added the second, or if a chain of such deploys links them.
-final class Renames {
+public final class Renames {
 
     private final Map<Fit.Slot, Set<Fit.Slot>> groups = new HashMap<>();
 
-    void addDeploy(Section before, Section after) {
-        List<Fit.Slot> gained = onlyIn(after, before, false);
+    public void addDeploy(Section before, Section after) {
+        addDeploy(before, after, onlyIn(after, before, false));
+    }
+
+    /// For two builds of unknown order. A field that either one has declared as removed is no rename.
+    static Renames between(Section writer, Section reader) {
+        var renames = new Renames();
+        renames.addDeploy(writer, reader, onlyIn(reader, writer, true));
+        return renames;
+    }
+
+    private void addDeploy(Section before, Section after, List<Fit.Slot> gained) {
         for (Fit.Slot lost : onlyIn(before, after, true)) {
             gained.stream()
                     .filter(other ->
@@ -29,7 +39,7 @@ final class Renames {
     }
 
     /// A deploy after a rollback may be the corrected one, in which a new field has got another name.
-    void addSecondAttempt(Section before, Section rolledBack, Section after) {
+    public void addSecondAttempt(Section before, Section rolledBack, Section after) {
         List<Fit.Slot> attempted = onlyIn(rolledBack, after, true);
         attempted.removeIf(slot -> typeOf(slot, before).isPresent());
         List<Fit.Slot> gained = onlyIn(after, rolledBack, false);

@@ -1,10 +1,9 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
+import dev.pando.core.internal.LogText;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
-import dev.pando.entities.internal.base.EntityId;
-import dev.pando.entities.internal.base.StoredText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,7 +70,7 @@ final class ManifestParser {
                         owner,
                         name(),
                         name(),
-                        each("id", () -> new EntityId.Component(name(), word(), names())),
+                        each("id", () -> new Section.IdComponent(name(), word(), names())),
                         next("state") ? Optional.of(type()) : Optional.empty(),
                         Stream.concat(
                                         each("request", () -> message(false)).stream(),
@@ -230,6 +229,6 @@ final class ManifestParser {
 
     private IllegalArgumentException invalid(String why) {
         return new IllegalArgumentException(
-                "line " + current.number() + ", '" + StoredText.error(current.text()) + "': " + why);
+                "line " + current.number() + ", '" + LogText.line(current.text()) + "': " + why);
     }
 }

@@ -1,13 +1,13 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
-import dev.pando.entities.internal.base.StoredText;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -34,6 +34,7 @@ public final class ManifestText {
     static final String FORMAT = "format 1";
     private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}$_.:#+/-]");
 
+    private static final Pattern ESCAPED = Pattern.compile("%.{0,4}");
     /// Stands for an empty name, which would be no word.
     private static final String EMPTY = "\"\"";
 
@@ -73,7 +74,7 @@ public final class ManifestText {
     }
 
     /// Gives migrations an order that does not depend on the source code.
-    static String sortKey(Schema former) {
+    public static String sortKey(Schema former) {
         var out = new ManifestText();
         out.migration("", former);
         return out.text.toString();
@@ -132,6 +133,10 @@ public final class ManifestText {
     }
 
     static String unescape(String word) {
-        return word.equals(EMPTY) ? "" : StoredText.unescape(word);
+        return word.equals(EMPTY)
+                ? ""
+                : ESCAPED.matcher(word)
+                        .replaceAll(unit -> Matcher.quoteReplacement(
+                                String.valueOf((char) HexFormat.fromHexDigits(unit.group(), 1, 5))));
     }
 }

@@ -1,27 +1,41 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.TypeRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Turns the differences that a [Fit] has found into [Change]s.
 final class FitChanges {
 
+    /// The remedies that differ between entities and workers.
+    ///
+    /// @param conversion what to add for converting a value
+    /// @param removal what to do about a type or constant that is gone
+    record Advice(String conversion, UnaryOperator<String> removal) {
+
+        static Advice ofEntities(Change.Role role) {
+            return new Advice(Wording.migration(role), Wording::retire);
+        }
+    }
+
     private final Fit fit;
     private final Change.Scope scope;
     private final String subject;
     private final Manifest reader;
+    private final Advice advice;
     private final List<Change> changes = new ArrayList<>();
 
     /// @param subject names the whole value in a sentence
-    FitChanges(Fit fit, Change.Scope scope, String subject, Manifest reader) {
+    FitChanges(Fit fit, Change.Scope scope, String subject, Manifest reader, Advice advice) {
         this.fit = fit;
         this.scope = scope;
         this.subject = subject;
         this.reader = reader;
+        this.advice = advice;
     }
 
     /// For a value that the reader takes as today's type.
@@ -66,7 +80,7 @@ final class FitChanges {
                 .filter(other -> other.slot().type().equals(slot.type()))
                 .toList();
         String remove = "write " + removedFields(lost) + " on the record";
-        String convert = "To keep its values, add " + Wording.migration(scope.role()) + ". Otherwise " + remove;
+        String convert = "To keep its values, add " + advice.conversion() + ". Otherwise " + remove;
         if (related.isEmpty()) {
             add(
                     Change.Effect.SKIPS,
@@ -86,7 +100,7 @@ final class FitChanges {
                         .anyMatch(other ->
                                 other.field().type().equals(lost.field().type()))
                 ? ""
-                : "If its unit has changed, add " + Wording.migration(scope.role()) + ". ";
+                : "If its unit has changed, add " + advice.conversion() + ". ";
         for (Fit.Unpaired gained : beside) {
             add(
                     Change.Effect.MISREADS,
@@ -117,7 +131,7 @@ final class FitChanges {
     }
 
     private void addFailures() {
-        String migration = "add " + Wording.migration(scope.role());
+        String migration = "add " + advice.conversion();
         for (Fit.Unpaired gained : fit.gained) {
             if (!Fit.hasDefault(gained.field())) {
                 add(
@@ -160,7 +174,7 @@ final class FitChanges {
                     Wording.renameOr(
                             gone.name(),
                             gone.successors().stream().map(Wording::type).toList(),
-                            migration + ", or " + Wording.retire(name)));
+                            migration + ", or " + advice.removal().apply(name)));
         }
     }
 
@@ -183,7 +197,7 @@ final class FitChanges {
                         Change.Effect.MISREADS,
                         lacks(slot),
                         type + " is an id, and has gained `" + field.name() + "`",
-                        "Restore its components, or add " + Wording.migration(scope.role()));
+                        "Restore its components, or add " + advice.conversion());
             }
         }
     }

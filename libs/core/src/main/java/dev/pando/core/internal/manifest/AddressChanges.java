@@ -1,8 +1,7 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.TypeRef;
-import dev.pando.entities.internal.base.EntityId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,8 +31,8 @@ public final class AddressChanges {
         }
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < writer.id().size(); i++) {
-            EntityId.Component from = writer.id().get(i);
-            EntityId.Component to = reader.id().get(i);
+            Section.IdComponent from = writer.id().get(i);
+            Section.IdComponent to = reader.id().get(i);
             if (from.type().equals(to.type())) {
                 List<String> successors = Fit.without(to.constants(), from.constants());
                 for (String lost : Fit.without(from.constants(), to.constants())) {
@@ -152,15 +151,15 @@ public final class AddressChanges {
                 remedy);
     }
 
-    private static List<String> names(List<EntityId.Component> id) {
-        return id.stream().map(EntityId.Component::name).toList();
+    private static List<String> names(List<Section.IdComponent> id) {
+        return id.stream().map(Section.IdComponent::name).toList();
     }
 
-    private static List<String> types(List<EntityId.Component> id) {
-        return id.stream().map(EntityId.Component::type).toList();
+    private static List<String> types(List<Section.IdComponent> id) {
+        return id.stream().map(Section.IdComponent::type).toList();
     }
 
-    private static String describe(List<EntityId.Component> id) {
+    private static String describe(List<Section.IdComponent> id) {
         return id.stream().map(part -> part.type() + " " + part.name()).collect(Collectors.joining(", ", "(", ")"));
     }
 }

@@ -1,4 +1,4 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.Schema;

@@ -1,4 +1,4 @@
-package dev.pando.entities.internal.manifest;
+package dev.pando.core.internal.manifest;
 
 import dev.pando.core.internal.schema.Form;
 import java.util.List;
@@ -69,7 +69,7 @@ public record Change(Scope scope, Effect effect, Evidence evidence, String probl
     }
 
     /// Whether another reader of the same writer has this change too. Which values fail depends on the reader.
-    boolean isLike(Change other) {
+    public boolean isLike(Change other) {
         return scope.equals(other.scope)
                 && effect == other.effect
                 && evidence.equals(other.evidence)

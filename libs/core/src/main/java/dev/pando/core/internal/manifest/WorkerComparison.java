@@ -1,0 +1,163 @@
+package dev.pando.core.internal.manifest;
+
+import dev.pando.core.Behaviour;
+import dev.pando.core.Handoff;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.schema.TypeRef;
+import dev.pando.core.wire.Codec;
+import java.util.ArrayList;
+import java.util.Collections;
+/// What one build makes of the workers of one kind that another build runs. The order of the two is unknown, so a
+/// field that the reader only skips is never breaking: the reader may be a rollback.
+///
+/// @param state for the exported state of a [Handoff]
+/// @param spec for the record of the worker, where the spec is data
+/// @param messages for the messages that both builds have, and their answers
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+public record WorkerComparison(List<Change> state, List<Change> spec, List<Change> messages) {
+
+    public static final WorkerComparison EQUAL = new WorkerComparison(List.of(), List.of(), List.of());
+
+    private static final FitChanges.Advice OF_STATES =
+            new FitChanges.Advice("the new form beside the old one, and convert it in `restore`", _ -> "put it back");
+    private static final FitChanges.Advice OF_OTHERS =
+            new FitChanges.Advice("the new form beside the old one", _ -> "put it back");
+
+    /// The workers that a node with this codec can run.
+    public static Manifest manifestOf(Codec codec) {
+        SortedMap<String, Section> kinds = new TreeMap<>();
+        WireAccess.get()
+                .casesOf(codec, Behaviour.class)
+                .filter(type -> !type.getName().matches("dev\\.pando\\..*\\.internal\\..*"))
+                .map(type -> sectionOf(codec, type))
+                .forEach(kind -> kinds.put(kind.name(), kind));
+        return new Manifest(kinds, Collections.emptySortedSet());
+    }
+
+    /// The state of a durable server does not move, and has its own migrations.
+    private static Section sectionOf(Codec codec, Class<?> type) {
+        Section all = Sections.ofProtocol(codec, type, List.of(), _ -> false);
+        return new Section(
+                all.owner(),
+                all.name(),
+                all.className(),
+                all.id(),
+                all.state().filter(_ -> Handoff.class.isAssignableFrom(type)),
+                all.messages(),
+                all.declarations(),
+                List.of(),
+                List.of());
+    }
+
+    public static WorkerComparison of(Section writer, Section reader) {
+        if (writer.equals(reader)) {
+            return EQUAL;
+        }
+        var pair = new Pair(writer, reader, Renames.between(writer, reader));
+        return new WorkerComparison(pair.state(), pair.spec(), pair.messages());
+    }
+
+    /// The change for a kind that the reader lacks. It is breaking only if it looks like a rename.
+    public static Change ofMissingKind(Section kind, Manifest writer, Manifest reader) {
+        List<String> successors = reader.sections().values().stream()
+                .filter(other -> writer.section(other.name()).isEmpty()
+                        && other.state().isPresent() == kind.state().isPresent())
+                .map(other -> Wording.type(other.name()))
+                .toList();
+        return change(
+                kind,
+                successors.isEmpty() ? Change.Effect.SKIPS : Change.Effect.FAILS,
+                Wording.type(kind.name()) + " is missing",
+                Wording.renameOr(kind.name(), successors, "list it in `Protocols.of` while such workers run"));
+    }
+
+    private static Change change(Section kind, Change.Effect effect, String problem, String remedy) {
+        return new Change(scope(kind), effect, Evidence.OfType.ANY_VALUE, problem, remedy);
+    }
+
+    private static Change.Scope scope(Section kind) {
+        return new Change.Scope(kind.name(), Change.Role.STATE, List.of(), true);
+    }
+
+    private record Pair(Section writer, Section reader, Renames renames) {
+
+        List<Change> state() {
+            String kind = Wording.type(reader.name());
+            if (writer.state().isEmpty()) {
+                return List.of();
+            }
+            if (reader.state().isEmpty()) {
+                return List.of(change(
+                        writer,
+                        Change.Effect.MISREADS,
+                        kind + " no longer implements `Handoff`",
+                        "Implement it again"));
+            }
+            return ofWholeValue(writer.state().get(), reader.state().get(), kind + "'s state", OF_STATES);
+        }
+
+        /// A number that starts at zero suits a state, but not an argument such as a limit.
+        List<Change> spec() {
+            Fit fit = fit(new TypeRef.Named(List.of(writer.name())), new TypeRef.Named(List.of(reader.name())));
+            Stream<Change> implicit = fit.gained.stream()
+                    .filter(gained -> gained.field().type() instanceof TypeRef.Scalar
+                            && gained.field().literal().isEmpty()
+                            && Fit.hasDefault(gained.field()))
+                    .map(gained -> change(
+                            writer,
+                            Change.Effect.MISREADS,
+                            Wording.type(gained.slot().type()) + " has gained the argument `"
+                                    + gained.slot().name() + "`",
+                            "If it is new, write `@WireDefault(\""
+                                    + (gained.field().type().holds("boolean") ? "false" : "0") + "\")` on `"
+                                    + gained.slot().name()
+                                    + "`, with the value for running workers, or give the supervisor the"
+                                    + " function that makes the specs"));
+            return Stream.concat(changes(fit, Wording.type(reader.name()), OF_OTHERS), implicit)
+                    .toList();
+        }
+
+        List<Change> messages() {
+            List<Change> all = new ArrayList<>();
+            for (Section.Message written : writer.messages()) {
+                String name = Wording.type(written.type());
+                reader.messages().stream()
+                        .filter(read -> read.type().equals(written.type())
+                                && !read.type().labels().contains(reader.name()))
+                        .forEach(read -> {
+                            all.addAll(ofWholeValue(written.type(), read.type(), name, OF_OTHERS));
+                            all.addAll(ofWholeValue(written.answer(), read.answer(), name + "'s answer", OF_OTHERS));
+                        });
+            }
+            return all;
+        }
+
+        /// A node reads a whole value without its declared type, and so converts nothing outside of a record.
+        private List<Change> ofWholeValue(TypeRef written, TypeRef read, String subject, FitChanges.Advice advice) {
+            Fit fit = fit(written, read);
+            if (Stream.concat(fit.widened.stream(), fit.narrowed.stream())
+                    .anyMatch(retyped -> retyped.slot().equals(Fit.Slot.ROOT))) {
+                return List.of(change(
+                        writer,
+                        Change.Effect.REDEFINES,
+                        subject + " has changed from " + Wording.type(written) + " to " + Wording.type(read),
+                        "Restore the type, because only the fields of a record are converted"));
+            }
+            return changes(fit, subject, advice).toList();
+        }
+
+        private Fit fit(TypeRef written, TypeRef read) {
+            return new Fit(writer.schema(written), reader.schema(read));
+        }
+
+        private Stream<Change> changes(Fit fit, String subject, FitChanges.Advice advice) {
+            return new FitChanges(fit, scope(writer), subject, Manifest.EMPTY, advice)
+                    .ofTodaysType(renames).stream()
+                            .filter(change -> change.scope().isWritten() && change.effect() != Change.Effect.UNCERTAIN);
+        }
+    }
+}
