@@ -2,6 +2,7 @@ package dev.pando.core;
 
 import dev.pando.core.internal.LogLimiter;
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.WireAccess.Unreadable;
 import dev.pando.core.spi.Transport;
 import dev.pando.core.spi.Transport.Sent;
 import dev.pando.core.wire.Codec;
@@ -112,12 +113,22 @@ final class Distribution implements Transport.Inbound {
                     return null;
                 }
                 if (mine == codec.get()) {
+                    failCall(bytes, from, end, e);
                     throw e;
                 }
                 // The receiver has started meanwhile, and its message types were registered before it started. So
                 // decode again.
                 return decode(bytes, from, end);
             }
+        }
+
+        /// Fails an unreadable request at once. Its caller would otherwise wait, and retry it for ever.
+        private void failCall(byte[] bytes, int from, int end, WireException why) {
+            var reason =
+                    new ExitReason.NotAccepted(node.toString(), "a request that it cannot read: " + why.getMessage());
+            codec.get()
+                    .decodePart(RemoteSignal.Request.class, RemoteSignal.Asked.class, bytes, from, end, received)
+                    .ifPresent(call -> tell(name, reason, told -> new RemoteSignal.Failed(call.ref(), told)));
         }
 
         /// Whether an unreadable frame is addressed to a process that does not exist here. It is then
@@ -342,11 +353,26 @@ final class Distribution implements Transport.Inbound {
                 }
             }
             case RemoteSignal.Request request -> request(request);
+            case RemoteSignal.Reply(Ref ref, Payload(Unreadable answer)) -> {
+                refuse(peer, answer.why());
+                node.calls()
+                        .answered(
+                                ref,
+                                new ReplySlot.Failure(
+                                        ExitReason.Other.of("the request was handled, but its answer is " + answer)));
+            }
             case RemoteSignal.Reply(Ref ref, var value) -> node.calls().answered(ref, value.value());
             case RemoteSignal.Failed(Ref ref, ExitReason reason) ->
                 node.calls().complete(ref, new ReplySlot.Failure(reason));
             case RemoteSignal.Forget(Ref ref) -> giveUp(ref);
             case RemoteSignal.Received(Ref ref) -> received(ref);
+            case RemoteSignal.Start(Ref ref, Unreadable behaviour, Launch.Origin _) -> {
+                refuse(peer, behaviour.why());
+                tell(
+                        ref.node(),
+                        new ExitReason.NotAccepted(node.toString(), behaviour.toString()),
+                        why -> new RemoteSignal.Failed(ref, why));
+            }
             case RemoteSignal.Start(Ref ref, Behaviour behaviour, Launch.Origin origin) ->
                 starts.start(ref, behaviour, origin);
             case RemoteSignal.Started(Ref ref, Pid pid, Launch.Origin origin) -> starts.started(ref, pid, origin);

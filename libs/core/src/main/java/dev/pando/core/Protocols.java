@@ -61,7 +61,7 @@ public record Protocols(List<Class<?>> types, List<ValueCodec<?>> values) {
         return build(builder)
                 .extended()
                 .roots(Traced.Sent.class, StoredAnswer.Header.class, NoValue.class, ConfirmedCast.class)
-                .roots(PackedState.class, BroadcastFilter.Forwarded.class)
+                .roots(PackedState.class, BroadcastFilter.Forwarded.class, WireAccess.Unreadable.class)
                 .build();
     }
 

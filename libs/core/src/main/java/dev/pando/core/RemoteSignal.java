@@ -1,5 +1,6 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.WireAccess.Tolerant;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.Requires;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// A signal between the processes of two nodes. Each frame of the transport holds exactly one.
+///
+/// The signals that somebody waits for are [Tolerant].
 sealed interface RemoteSignal {
 
     record Send(Address to, Payload message) implements RemoteSignal {}
@@ -36,9 +39,9 @@ sealed interface RemoteSignal {
     /// The readable part of a [Request] whose message type is unknown to this node.
     record Asked(Ref ref, Address to) {}
 
-    record Reply(Ref ref, Payload value) implements RemoteSignal {}
+    record Reply(Ref ref, Payload value) implements RemoteSignal, Tolerant {}
 
-    record Failed(Ref ref, ExitReason reason) implements RemoteSignal {}
+    record Failed(Ref ref, ExitReason reason) implements RemoteSignal, Tolerant {}
 
     /// The caller no longer waits, or got its answer from another process.
     record Forget(Ref ref) implements RemoteSignal {}
@@ -49,14 +52,14 @@ sealed interface RemoteSignal {
     record Received(Ref ref) implements RemoteSignal {}
 
     /// Asks to start a process. [Started] or [Failed] comes back with the same ref.
-    record Start(Ref ref, Behaviour behaviour, Launch.Origin origin) implements RemoteSignal {}
+    record Start(Ref ref, Behaviour behaviour, Launch.Origin origin) implements RemoteSignal, Tolerant {}
 
     /// The process is initialised.
     record Started(Ref ref, Pid pid, Launch.Origin origin) implements RemoteSignal {}
 
     /// Asks to stop a process, and to kill it after the timeout. A [Reply] says whether it ended in time.
     @Requires(Feature.REMOTE_STOP)
-    record Stop(Ref ref, Address target, ExitReason reason, long timeoutNanos) implements RemoteSignal {}
+    record Stop(Ref ref, Address target, ExitReason reason, long timeoutNanos) implements RemoteSignal, Tolerant {}
 
     record Link(Pid from, Pid to) implements RemoteSignal {}
 
@@ -65,13 +68,13 @@ sealed interface RemoteSignal {
     /// An exit signal.
     ///
     /// @param linked whether the exit of a linked process caused it. It is then ignored if the link is gone
-    record ExitSignal(Pid from, Pid to, ExitReason reason, boolean linked) implements RemoteSignal {}
+    record ExitSignal(Pid from, Pid to, ExitReason reason, boolean linked) implements RemoteSignal, Tolerant {}
 
     record Monitor(Ref ref, Pid watcher, Address target) implements RemoteSignal {}
 
     record Demonitor(Ref ref, Address target) implements RemoteSignal {}
 
-    record Ended(Ref ref, Pid watcher, ExitReason reason) implements RemoteSignal {}
+    record Ended(Ref ref, Pid watcher, ExitReason reason) implements RemoteSignal, Tolerant {}
 
     /// One message for many receivers, which a dispatcher finds by the key; see [Dispatchers].
     ///

@@ -2,6 +2,7 @@ package dev.pando.core;
 
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.WireException;
 /// Exports, restores and merges the state of a server through its [Handoff], together with its cached answers.
 /// Only the server's own process uses it, except where a member says otherwise.
@@ -65,13 +66,13 @@ final class StateTransfer<S> {
             packed.subscriber().ifPresent(predecessor -> broadcasts.restore(predecessor, packed.broadcasts()));
         }
         answers.restore(answersIn(exported));
-        return handoff.restore(stateIn(exported), exported.version());
+        return handoff.restore(checked(stateIn(exported)), exported.version());
     }
 
     /// Returns the merged state, or the unchanged one if the merge fails.
     S merge(S state, Exported other, Answers answers) {
         try {
-            S merged = handoff.merge(state, stateIn(other), other.version());
+            S merged = handoff.merge(state, checked(stateIn(other)), other.version());
             answers.restore(answersIn(other));
             return merged;
         } catch (Exception | Error e) {
@@ -84,6 +85,19 @@ final class StateTransfer<S> {
         return exported.state().value() instanceof PackedState packed
                 ? packed.unpackAnswers(self.node)
                 : exported.answers();
+    }
+
+    /// [Handoff.AsIs] would pass a state of another type on to the handler.
+    private Object checked(Object state) {
+        Class<?> expected =
+                TypeArguments.classOf(handoff.getClass(), Handoff.class, 1).orElse(Object.class);
+        if (!expected.isInstance(state)) {
+            throw new WireException(self.kind() + " needs a " + expected.getName() + " as its state, and got "
+                    + (state instanceof WireAccess.Unreadable
+                            ? state
+                            : "a " + state.getClass().getName()));
+        }
+        return state;
     }
 
     /// The exported state, with collections that the server can change in place.

@@ -2,14 +2,18 @@ package dev.pando.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.ProcessBody;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.Naming;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
 import dev.pando.core.wire.Codec;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.StateFormat;
 import dev.pando.core.wire.StateMigration;
+import dev.pando.core.wire.WireException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -45,6 +49,27 @@ public abstract class WireAccess {
     /// @param missing the fields that the same stored record lacks
     public record UnknownField(
             String type, String name, boolean isZero, boolean isNull, Optional<String> literal, List<String> missing) {}
+
+    /// A message of Pando that must arrive although one of the application's values in it cannot be read. An
+    /// [Unreadable] takes the place of that behaviour, or of the value of that payload.
+    public interface Tolerant {}
+
+    /// Stands for a value that this build cannot read.
+    ///
+    /// @param type its name on the wire; empty for a collection
+    @Requires(Feature.WORKER_TYPES)
+    public record Unreadable(String type, String why) implements ProcessBody {
+
+        @Override
+        public void run() {
+            throw new WireException(toString());
+        }
+
+        @Override
+        public String toString() {
+            return "an unreadable " + (type.isEmpty() ? "value" : type) + " (" + why + ")";
+        }
+    }
 
     /// Describes types of one codec, and collects their declarations.
     public interface Describer {

@@ -110,7 +110,12 @@ public enum Feature {
     /// handled.
     ///
     /// @since 0.6
-    PACKED_STATES;
+    PACKED_STATES,
+    /// The node's distributed supervisors announce the types of their workers, and keep the record of a worker whose
+    /// spec they cannot read.
+    ///
+    /// @since 0.6
+    WORKER_TYPES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

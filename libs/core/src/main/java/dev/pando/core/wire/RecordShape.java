@@ -1,5 +1,6 @@
 package dev.pando.core.wire;
 
+import dev.pando.core.internal.WireAccess;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,6 +29,7 @@ final class RecordShape implements NamedShape {
     private final Map<String, Integer> indexes = new HashMap<>();
     private final Optional<RecordInterner> lastRead;
     private final List<String> removed;
+    private final boolean isTolerant;
     private final Map<String, Object> defaults = new HashMap<>();
     private Shape[] fields = {};
 
@@ -38,6 +40,7 @@ final class RecordShape implements NamedShape {
     /// @param shared the definition of another serializer of the same class
     private RecordShape(Class<?> type, @Nullable Definition shared) {
         this.type = type;
+        isTolerant = WireAccess.Tolerant.class.isAssignableFrom(type);
         RecordParts parts = RecordParts.of(type);
         components = parts.components();
         constructor = parts.constructor();
@@ -177,11 +180,27 @@ final class RecordShape implements NamedShape {
 
     @Override
     public Object readBody(WireReader in, Definition read) {
+        if (!isTolerant || in.substitutes()) {
+            return readFields(in, read);
+        }
+        WireReader.Mark start = in.mark();
+        try {
+            return readFields(in, read);
+        } catch (WireException _) {
+            in.reset(start);
+            in.substitutes(true);
+            return readFields(in, read);
+        } finally {
+            in.substitutes(false);
+        }
+    }
+
+    private Object readFields(WireReader in, Definition read) {
         in.enter();
         int outer = in.at();
         Object record;
         try {
-            record = read == definition ? code.read(in, fields) : readOther(in, read);
+            record = read == definition && !in.substitutes() ? code.read(in, fields) : readOther(in, read);
         } catch (WireException e) {
             throw unread(in.at(), e.getMessage(), e);
         } catch (VirtualMachineError e) {
@@ -219,7 +238,7 @@ final class RecordShape implements NamedShape {
                 in.at(index);
                 values[index] = components.get(index).isNullable()
                         ? RecordCode.readNullable(in, fields, index)
-                        : fields[index].read(in);
+                        : readField(in, index);
                 missing.clear(index);
             }
         }
@@ -232,6 +251,13 @@ final class RecordShape implements NamedShape {
                     missing.stream().mapToObj(definition::member).toList());
         }
         return record;
+    }
+
+    private Object readField(WireReader in, int index) {
+        boolean maySubstitute = in.substitutes()
+                && components.get(index).type() instanceof Class<?> declared
+                && declared.isAssignableFrom(WireAccess.Unreadable.class);
+        return maySubstitute ? in.readOrSubstitute(fields[index]) : fields[index].read(in);
     }
 
     private WireException unread(int at, @Nullable String why, Throwable cause) {

@@ -1,5 +1,6 @@
 package dev.pando.core.wire;
 
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.schema.Naming;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class WireReader {
     private @Nullable Differences differences;
     private Naming naming = Naming.EXACT;
     private boolean modifiable;
+    private boolean substitutes;
 
     /// A definition, or a reference to one, from its tag up to `end`, exclusive.
     private record Mention(int start, int end, Definition definition) {}
@@ -91,6 +93,45 @@ final class WireReader {
     void converted() {
         if (differences != null) {
             differences.adapted();
+        }
+    }
+
+    /// A place in the frame.
+    record Mark(int position, int depth, int definedCount) {}
+
+    Mark mark() {
+        return new Mark(position, depth, definedCount);
+    }
+
+    void reset(Mark mark) {
+        position = mark.position();
+        depth = mark.depth();
+        definedCount = mark.definedCount();
+    }
+
+    /// Whether the reader is inside of a [WireAccess.Tolerant] record, and outside of the application's values.
+    boolean substitutes() {
+        return substitutes;
+    }
+
+    void substitutes(boolean now) {
+        substitutes = now;
+    }
+
+    /// Reads a value of the application as a whole, or else skips it.
+    Object readOrSubstitute(Shape shape) {
+        Mark start = mark();
+        substitutes = false;
+        try {
+            return shape.read(this);
+        } catch (WireException e) {
+            reset(start);
+            String type = Tag.isNamed(peek()) ? definition().type() : "";
+            reset(start);
+            skip();
+            return new WireAccess.Unreadable(WireException.cut(type), String.valueOf(e.getMessage()));
+        } finally {
+            substitutes = true;
         }
     }
 

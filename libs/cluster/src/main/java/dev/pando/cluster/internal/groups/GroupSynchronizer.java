@@ -1,6 +1,7 @@
 package dev.pando.cluster.internal.groups;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.Groups;
 import dev.pando.cluster.Namesakes;
 import dev.pando.cluster.NodeDown;
 import dev.pando.cluster.NodeUp;
@@ -11,6 +12,8 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
+import dev.pando.core.internal.LogLimiter;
+import dev.pando.core.internal.WireAccess.Unreadable;
 import dev.pando.core.wire.Payload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Replicates the table of a scope: sends the local members to the peers, and applies their updates. Confined to
 /// the server's process.
@@ -26,6 +31,8 @@ import java.util.Optional;
 /// has crashed, the members are still alive. They stay listed for a limited time, until the next server has sent a
 /// full copy.
 public final class GroupSynchronizer {
+
+    private static final Logger log = LoggerFactory.getLogger(Groups.class);
 
     private static final Duration FLUSH_INTERVAL = Duration.ofMillis(5);
     private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(5);
@@ -37,6 +44,7 @@ public final class GroupSynchronizer {
     private final Namesakes<GroupSync.Introduction> peers;
     /// The full copies that are still being received, by node.
     private final Map<NodeName, Map<Object, NodeMembers>> copies = new LinkedHashMap<>();
+    private final LogLimiter unreadableKeys = new LogLimiter(Duration.ofMinutes(1));
     /// The nodes whose members are listed although they have no server, and since when.
     private final Map<NodeName, Long> orphaned = new LinkedHashMap<>();
 
@@ -133,6 +141,12 @@ public final class GroupSynchronizer {
 
     private void heard(Pid server, GroupSync.Change change) {
         Object group = change.group().value();
+        if (group instanceof Unreadable key) {
+            if (unreadableKeys.tryAcquire(Self.node().host().clock().nanos())) {
+                log.warn("{} does not list a group of {}, because its key is {}", Self.node(), server.node(), key);
+            }
+            return;
+        }
         List<Pid> pids = change.serials().stream()
                 .map(serial -> new Pid(server.node(), server.incarnation(), serial))
                 .toList();

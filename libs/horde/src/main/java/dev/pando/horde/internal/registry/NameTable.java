@@ -2,6 +2,7 @@ package dev.pando.horde.internal.registry;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.core.internal.WireAccess.Unreadable;
 import dev.pando.core.wire.Payload;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated state of a registry on one node, as a state machine without processes, messages or time: the log
@@ -68,6 +70,8 @@ final class NameTable {
         /// complete again.
         @Nullable
         Map<ClaimOf, Grant> hidden;
+        /// The names whose keys this build cannot read. They count for the digest, and are never in the index.
+        final Map<ClaimOf, Grant> unreadable = new HashMap<>();
         /// The registrations whose removal [NameTable#applyEarly] has applied ahead of its batch, with the version
         /// of the removal. Until the copy has reached that version, an older batch must not bring them back.
         final Map<ClaimOf, Long> endedEarly = new HashMap<>();
@@ -87,6 +91,20 @@ final class NameTable {
                 holder = known;
             }
             return known;
+        }
+
+        /// Where a name is kept instead of in the index; null if it is in the index.
+        @Nullable
+        Map<ClaimOf, Grant> unindexed(Object key) {
+            return key instanceof Unreadable ? unreadable : hidden;
+        }
+
+        void forEachReadable(Consumer<Grant> action) {
+            log.forEach(grant -> {
+                if (!(grant.key instanceof Unreadable)) {
+                    action.accept(grant);
+                }
+            });
         }
 
         void endBookmark() {
@@ -230,7 +248,7 @@ final class NameTable {
             }
             if (copy.hidden == null) {
                 Map<ClaimOf, Grant> hidden = new HashMap<>();
-                copy.log.forEach(grant -> {
+                copy.forEachReadable(grant -> {
                     index.remove(grant);
                     hidden.put(claim(grant), grant);
                 });
@@ -312,7 +330,7 @@ final class NameTable {
         }
         if (copy.hidden != null) {
             copy.hidden = null;
-            copy.log.forEach(this::show);
+            copy.forEachReadable(this::show);
         }
     }
 
@@ -392,36 +410,40 @@ final class NameTable {
     }
 
     private @Nullable Grant find(Copy copy, NameChange change) {
-        return copy.hidden == null
+        Map<ClaimOf, Grant> unindexed = copy.unindexed(change.key().value());
+        return unindexed == null
                 ? index.find(copy.log, change.key().value(), change.stamp())
-                : copy.hidden.get(claim(change));
+                : unindexed.get(claim(change));
     }
 
     private void add(Copy copy, Grant grant) {
         copy.log.append(grant);
-        if (copy.hidden == null) {
+        Map<ClaimOf, Grant> unindexed = copy.unindexed(grant.key);
+        if (unindexed == null) {
             show(grant);
         } else {
-            copy.hidden.put(claim(grant), grant);
+            unindexed.put(claim(grant), grant);
         }
     }
 
     private void replace(Copy copy, Grant known, Grant now) {
         copy.log.remove(known);
         copy.log.append(now);
-        if (copy.hidden == null) {
+        Map<ClaimOf, Grant> unindexed = copy.unindexed(now.key);
+        if (unindexed == null) {
             index.replace(known, now);
         } else {
-            copy.hidden.put(claim(now), now);
+            unindexed.put(claim(now), now);
         }
     }
 
     private void remove(Copy copy, Grant grant) {
         copy.log.remove(grant);
-        if (copy.hidden == null) {
+        Map<ClaimOf, Grant> unindexed = copy.unindexed(grant.key);
+        if (unindexed == null) {
             index.remove(grant);
         } else {
-            copy.hidden.remove(claim(grant));
+            unindexed.remove(claim(grant));
         }
     }
 

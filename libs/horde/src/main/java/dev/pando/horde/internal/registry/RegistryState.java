@@ -15,6 +15,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.WireAccess.Unreadable;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.HordeRegistry;
@@ -151,7 +152,10 @@ final class RegistryState implements NameTable.Outcome {
                 table.cursor(server).ifPresent(cursor -> acknowledged(cursor, version));
             case RegistryProtocol.Compare compare -> compare(compare);
             case RegistryProtocol.ReplicateMetas metas
-            when peerServers.knows(metas.server()) -> metas.metas().forEach(names.metas()::put);
+            when peerServers.knows(metas.server()) ->
+                metas.metas().stream()
+                        .filter(meta -> isReadable(meta.key(), meta.value().orElse(meta.key())))
+                        .forEach(names.metas()::put);
             case RegistryProtocol.ReplicateMetas _ -> {}
             case RegistryProtocol.Flush _ -> flush();
             case RegistryProtocol.Tick _ -> tick();
@@ -446,6 +450,11 @@ final class RegistryState implements NameTable.Outcome {
             return;
         }
         observe(batch.changes());
+        for (NameChange change : batch.changes()) {
+            if (change instanceof NameChange.Held held) {
+                var _ = isReadable(held.key(), held.value());
+            }
+        }
         switch (table.apply(batch)) {
             case GAP -> resync(server, table.versionOf(server));
             case INCOMPLETE -> acknowledge(batch);
@@ -463,6 +472,16 @@ final class RegistryState implements NameTable.Outcome {
             log.debug("{} has missed names of {} in registry '{}', and asks again", node, server.node(), names.name());
             Self.cast(server, new RegistryProtocol.RequestLog(Self.pid(), version));
         }
+    }
+
+    /// Logs a key or a value that this build cannot read.
+    private boolean isReadable(Payload key, Payload value) {
+        Object suspect = key.value() instanceof Unreadable ? key.value() : value.value();
+        if (suspect instanceof Unreadable unreadable) {
+            events.add(Level.WARN, "cannot read", key.value(), unreadable.why());
+            return false;
+        }
+        return true;
     }
 
     private void acknowledge(LogBatch batch) {
