@@ -1,5 +1,7 @@
 package dev.pando.horde;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Succession;
 import dev.pando.core.Address;
@@ -31,6 +33,7 @@ import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import dev.pando.horde.internal.supervisor.ChildNames;
 import dev.pando.horde.internal.supervisor.Gateways;
+import dev.pando.horde.internal.supervisor.Readiness;
 import dev.pando.horde.internal.supervisor.Server;
 import dev.pando.horde.internal.supervisor.StopReasons;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol;
@@ -40,19 +43,24 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs each child once in the cluster, and fails it over to another node when its own node is lost.
 ///
 /// ```java
-/// DistributedSupervisor carts = DistributedSupervisor.of(cluster, "carts", Placement.consistentHash());
+/// DistributedSupervisor carts = DistributedSupervisor.of(
+///         cluster, "carts", Placement.consistentHash(), id -> ChildSpec.of(id, new Counter()));
 /// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, carts));
-/// Pid cart = carts.startOrGet(ChildSpec.of("ada", new Counter())).pid();
+/// int sum = carts.router().call("ada", new Counter.Next(), Duration.ofSeconds(10));
 /// ```
 ///
-/// Use [Router] to send requests to a child by its key. It starts the child if needed, and tries again while the
-/// child moves.
+/// The [Router] starts a child if needed, and tries again while the child moves.
+///
+/// **A deploy** keeps every child with its state, or halts. A new node compares its types with those of the running
+/// children. If it would lose or misread one, it takes none, logs the line that fixes it, and fails the readiness
+/// check of `HealthChecks.supervisor`.
 ///
 /// **Every node** that runs the supervisor has the records of all children. While a child's node lives, that node
 /// alone decides about the child. When the node is lost, the [Placement] chooses another one, which takes the
@@ -110,6 +118,8 @@ public final class DistributedSupervisor implements Supervisable {
     private final Cluster cluster;
     private final Name server;
     private final SupervisorOptions options;
+    private final Optional<Function<String, ChildSpec>> specOf;
+    private final Optional<Router<String>> router;
     private final Listeners listeners;
     private final ChildDirectory directory;
     private final Gateways gateways;
@@ -117,15 +127,22 @@ public final class DistributedSupervisor implements Supervisable {
     private final Registry children = new Children();
     private final CastQueues.Active casts = new CastQueues.Active();
 
-    private DistributedSupervisor(Cluster cluster, String name, SupervisorOptions options) {
+    private DistributedSupervisor(
+            Cluster cluster, String name, SupervisorOptions options, Optional<Function<String, ChildSpec>> specOf) {
         options.placement().required().ifPresent(quorum -> requireMargin(quorum, cluster.failureTimeout()));
         this.cluster = cluster;
         this.node = cluster.node();
         this.server = new Name("pando.supervisor." + name);
         this.options = options;
         this.listeners = new Listeners(node);
-        this.directory = new ChildDirectory(name, listeners, node.host().clock());
+        this.directory = new ChildDirectory(name, listeners, node.host().clock(), new Readiness(cluster, server));
         this.gateways = new Gateways(cluster, name, options.scope().map(label -> scopeOf(cluster, name, label)));
+        this.specOf = specOf;
+        this.router = specOf.map(function -> Router.byId(
+                this,
+                (id, timeout) -> running(id)
+                        .orElseGet(() -> ensure(server, serializable(function.apply(id)), timeout)
+                                .pid())));
         node.addProtocols(Protocols.of(SupervisorProtocol.class));
     }
 
@@ -165,7 +182,46 @@ public final class DistributedSupervisor implements Supervisable {
     ///
     /// @throws IllegalArgumentException also if the supervisor is scoped to a label that this node lacks
     public static DistributedSupervisor of(Cluster cluster, String name, SupervisorOptions options) {
-        return new DistributedSupervisor(cluster, name, options);
+        return new DistributedSupervisor(cluster, name, options, Optional.empty());
+    }
+
+    /// Makes a supervisor that has the function from a child's id to its spec, and a [#router].
+    ///
+    /// Each start, restart, move and failover uses the function of the node that runs the child. So a deploy can
+    /// change a child's arguments freely. Without the function, a spec is data, and a child keeps its first one.
+    ///
+    /// @param specOf returns a serializable spec with the given id. It runs in the supervisor's process, several
+    ///     times for each child, so it must not block. It makes the specs of all children: use another supervisor
+    ///     for those that depend on a caller
+    /// @since 0.6
+    public static DistributedSupervisor of(
+            Cluster cluster, String name, Placement placement, Function<String, ChildSpec> specOf) {
+        return of(cluster, name, SupervisorOptions.of(placement), specOf);
+    }
+
+    /// As [#of(Cluster, String, Placement, Function)], with further options.
+    ///
+    /// @since 0.6
+    public static DistributedSupervisor of(
+            Cluster cluster, String name, SupervisorOptions options, Function<String, ChildSpec> specOf) {
+        requireNonNull(specOf, "specOf");
+        return new DistributedSupervisor(cluster, name, options, Optional.of(id -> {
+            ChildSpec spec = specOf.apply(id);
+            if (spec == null || !spec.id().equals(id)) {
+                throw new IllegalArgumentException("the function of supervisor '" + name + "' has returned " + spec
+                        + " for the id '" + id + "'; return ChildSpec.of(id, …)");
+            }
+            return spec;
+        }));
+    }
+
+    /// The router to the children by their ids. It is the same at each call, so its casts keep their order.
+    ///
+    /// @throws IllegalStateException if the supervisor was made without a function from id to spec
+    /// @since 0.6
+    public Router<String> router() {
+        return router.orElseThrow(() -> new IllegalStateException("supervisor '" + name()
+                + "' has no function from id to spec: pass one to DistributedSupervisor.of, or use Router.byKey"));
     }
 
     /// Makes a supervisor and starts it, outside of any supervision tree.
@@ -201,6 +257,7 @@ public final class DistributedSupervisor implements Supervisable {
                                                 cluster,
                                                 server,
                                                 options,
+                                                specOf,
                                                 directory,
                                                 gateways,
                                                 new ChildNames(node),
@@ -229,18 +286,27 @@ public final class DistributedSupervisor implements Supervisable {
     ///     `NoQuorum`, with `Timeout`, or with `Overloaded` while it is paused because it crashed too often. After
     ///     a `Timeout` the child may have been started. It is safe to ask again.
     /// @throws dev.pando.core.wire.WireException if the spec cannot be sent, or is too large
+    /// @throws IllegalArgumentException if the supervisor has a function from id to spec, which makes another spec
     public Start startOrGet(ChildSpec spec) {
         return startOrGet(spec, Node.CALL);
     }
 
     /// As [#startOrGet(ChildSpec)], with a timeout.
     public Start startOrGet(ChildSpec spec, Duration timeout) {
-        Optional<Pid> known = lookup(spec.id()).filter(pid -> !directory.mayEnd(pid));
+        Optional<Pid> known = running(spec.id());
         if (known.isPresent()) {
             return new Start.AlreadyStarted(known.get());
         }
-        requireSerializable(spec);
-        return ensure(server, spec, timeout);
+        if (specOf.filter(function -> !function.apply(spec.id()).equals(spec)).isPresent()) {
+            throw new IllegalArgumentException(
+                    "supervisor '" + name() + "' makes the specs of its children itself, and its spec of '" + spec.id()
+                            + "' is another one: use its router(), or a supervisor without a function");
+        }
+        return ensure(server, serializable(spec), timeout);
+    }
+
+    private Optional<Pid> running(String id) {
+        return lookup(id).filter(pid -> !directory.mayEnd(pid));
     }
 
     /// As [#startOrGet(ChildSpec, Duration)], in the scope that has this value of the supervisor's label. For
@@ -255,8 +321,7 @@ public final class DistributedSupervisor implements Supervisable {
         if (requireScope().value().equals(value)) {
             return startOrGet(spec, timeout);
         }
-        requireSerializable(spec);
-        return ensure(gateways.next(value), spec, timeout);
+        return ensure(gateways.next(value), serializable(spec), timeout);
     }
 
     private Start ensure(Dest through, ChildSpec spec, Duration timeout) {
@@ -269,9 +334,10 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// Encodes the spec, addressed to a dummy pid, so that a spec that cannot be sent fails at the caller. The
     /// spec will be replicated to all nodes.
-    private void requireSerializable(ChildSpec spec) {
+    private ChildSpec serializable(ChildSpec spec) {
         spec.behaviour().resources();
         node.cast(NOBODY, new SupervisorProtocol.Place(spec, NOBODY, 0));
+        return spec;
     }
 
     /// Stops a child, wherever it runs, and removes its record. When this returns, [#lookup] on this node does
@@ -379,7 +445,7 @@ public final class DistributedSupervisor implements Supervisable {
     /// @return how many children are left on this node
     /// @throws ExitException with `Timeout` if the drain takes longer. The children keep moving.
     public int drain(Duration timeout) {
-        return node.call(server, new SupervisorProtocol.Leave(), timeout);
+        return node.call(server, new SupervisorProtocol.Leave(false), timeout);
     }
 
     /// Lets this node take children again after [#drain]. Children that have moved stay where they are, unless
@@ -405,7 +471,7 @@ public final class DistributedSupervisor implements Supervisable {
             return;
         }
         try {
-            drain(options.drain());
+            node.call(server, new SupervisorProtocol.Leave(true), options.drain());
         } catch (ExitException e) {
             if (!(e.reason() instanceof ExitReason.NoProcess)) {
                 log.warn(

@@ -59,6 +59,9 @@ public final class Router<K> {
     /// A router to the children of a supervisor. One attempt takes at most 5 seconds. If the supervisor has a
     /// scope, these are the children in this node's scope.
     ///
+    /// A child keeps the spec of its first request through all deploys. Prefer [DistributedSupervisor#router],
+    /// unless the spec depends on the caller.
+    ///
     /// @param specOf makes the spec of a key's child. Equal keys must have equal ids, and different keys
     ///     different ones.
     public static <K> Router<K> byKey(DistributedSupervisor supervisor, Function<K, ChildSpec> specOf) {
@@ -67,6 +70,16 @@ public final class Router<K> {
                 node,
                 key -> within ->
                         supervisor.startOrGet(specOf.apply(key), within).pid(),
+                Retry.on(node),
+                new CastQueues<>(node, supervisor.casts()));
+    }
+
+    /// See [DistributedSupervisor#router].
+    static Router<String> byId(DistributedSupervisor supervisor, BiFunction<String, Duration, Pid> startOrGet) {
+        Node node = supervisor.node();
+        return new Router<>(
+                node,
+                id -> within -> startOrGet.apply(id, within),
                 Retry.on(node),
                 new CastQueues<>(node, supervisor.casts()));
     }

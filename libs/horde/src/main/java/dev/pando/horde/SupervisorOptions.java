@@ -5,7 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// Configures a [DistributedSupervisor]. All nodes have to use the same options, except for `passivateAfter`.
+/// Configures a [DistributedSupervisor]. All nodes have to use the same options, except for `passivateAfter` and
+/// `acceptStateLoss`.
 ///
 /// ```java
 /// SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash())
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
 /// @param passivateAfter how long a child may be idle before it is passivated; 0 for never. Each node decides that
 ///     for its own children, so nodes may differ here.
 /// @param scope the label that divides the supervisor, see [#scope(String)]; empty for one that spans the cluster
+/// @param acceptStateLoss see [#acceptStateLoss(boolean)]
 public record SupervisorOptions(
         Placement placement,
         TakeOvers takeOvers,
@@ -36,7 +38,8 @@ public record SupervisorOptions(
         Duration handOver,
         Duration drain,
         Duration passivateAfter,
-        Optional<String> scope) {
+        Optional<String> scope,
+        boolean acceptStateLoss) {
 
     public SupervisorOptions {
         if (restarts < 0) {
@@ -53,6 +56,32 @@ public record SupervisorOptions(
         if (scope.filter(String::isBlank).isPresent()) {
             throw new IllegalArgumentException("the scope is blank: give the name of a label, such as \"region\"");
         }
+    }
+
+    /// Options with which a deploy halts before it loses a state.
+    public SupervisorOptions(
+            Placement placement,
+            TakeOvers takeOvers,
+            int restarts,
+            Duration period,
+            BackOff backOff,
+            Redistribution redistribution,
+            Duration handOver,
+            Duration drain,
+            Duration passivateAfter,
+            Optional<String> scope) {
+        this(
+                placement,
+                takeOvers,
+                restarts,
+                period,
+                backOff,
+                redistribution,
+                handOver,
+                drain,
+                passivateAfter,
+                scope,
+                false);
     }
 
     /// Options without a scope.
@@ -198,6 +227,18 @@ public record SupervisorOptions(
         return with(draft -> draft.scope = Optional.of(label));
     }
 
+    /// Lets this node get ready although its build cannot take over the running workers. Use it for one deploy: for a
+    /// reset on purpose, or a rollback across a one-way change. The default is `false`.
+    ///
+    /// Each worker whose state or spec the build cannot read then starts with `init`, and counts as lost. No
+    /// state is misread. For an image that is already built, set the environment variable
+    /// `PANDO_ACCEPT_STATE_LOSS` to the names of the supervisors, separated by commas.
+    ///
+    /// @since 0.6
+    public SupervisorOptions acceptStateLoss(boolean acceptStateLoss) {
+        return with(draft -> draft.acceptStateLoss = acceptStateLoss);
+    }
+
     private SupervisorOptions with(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
@@ -215,6 +256,7 @@ public record SupervisorOptions(
         Duration drain = drain();
         Duration passivateAfter = passivateAfter();
         Optional<String> scope = scope();
+        boolean acceptStateLoss = acceptStateLoss();
 
         SupervisorOptions build() {
             return new SupervisorOptions(
@@ -227,7 +269,8 @@ public record SupervisorOptions(
                     handOver,
                     drain,
                     passivateAfter,
-                    scope);
+                    scope,
+                    acceptStateLoss);
         }
     }
 }

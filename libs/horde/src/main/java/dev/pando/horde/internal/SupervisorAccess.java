@@ -7,7 +7,7 @@ import dev.pando.horde.internal.supervisor.ChildDirectory;
 import java.util.Optional;
 import java.util.function.Function;
 /// Gives health checks and meters what [DistributedSupervisor] keeps out of its public API. That class registers
-/// itself here when it is initialized. No method blocks.
+/// itself here when it is initialized. Only [#typesProblem] blocks.
 import org.jspecify.annotations.Nullable;
 
 public final class SupervisorAccess {
@@ -47,6 +47,21 @@ public final class SupervisorAccess {
     /// The latest series of those losses, until there has been none for 15 minutes.
     public static Optional<Finding> recentLosses(DistributedSupervisor supervisor) {
         return directory(supervisor).outages().recentLosses();
+    }
+
+    /// Why this node's build keeps it from getting ready. Takes at most 500 ms.
+    public static Optional<String> typesProblem(DistributedSupervisor supervisor) {
+        return directory(supervisor).readiness().problem();
+    }
+
+    /// A difference between the builds that does not affect readiness.
+    public static Optional<String> typesWarning(DistributedSupervisor supervisor) {
+        return directory(supervisor).readiness().warning();
+    }
+
+    /// Reports that all checks have passed, and returns a [#typesProblem] that has arisen meanwhile.
+    public static Optional<String> confirmReady(DistributedSupervisor supervisor) {
+        return directory(supervisor).readiness().confirm();
     }
 
     private static ChildDirectory directory(DistributedSupervisor supervisor) {

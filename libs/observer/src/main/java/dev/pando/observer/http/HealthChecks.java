@@ -124,6 +124,8 @@ public final class HealthChecks implements MeterBinder {
     /// |---|---|---|
     /// | `NAME.majority` | critical | this node sees no majority of the voters |
     /// | `NAME.placement` | critical | the supervisor does not run here, or all nodes are drained |
+    /// | `NAME.types` | critical | this node is new, and would lose or misread running workers |
+    /// | `NAME.builds` | warning | this build could not take over other nodes' workers unchanged |
     /// | `NAME.workers-down` | warning | a worker on any node is paused, or has not run for 5 seconds |
     /// | `NAME.states-lost` | warning | this node has counted a state as lost in the last 15 minutes |
     /// | `NAME.drained` | info | this node is drained |
@@ -135,12 +137,14 @@ public final class HealthChecks implements MeterBinder {
         if (!SupervisorAccess.hasWorkers(supervisor)) {
             return checks;
         }
-        return checks.check(name + ".workers-down", Severity.WARNING, () -> ClusterChecks.down(supervisor))
+        return checks.check(name + ".types", () -> SupervisorAccess.typesProblem(supervisor))
+                .check(name + ".builds", Severity.WARNING, () -> SupervisorAccess.typesWarning(supervisor))
+                .check(name + ".workers-down", Severity.WARNING, () -> ClusterChecks.down(supervisor))
                 .check(name + ".states-lost", Severity.WARNING, () -> ClusterChecks.lostStates(supervisor))
-                .withMetersOf(List.of(supervisor));
+                .watching(List.of(supervisor));
     }
 
-    private HealthChecks withMetersOf(List<DistributedSupervisor> more) {
+    private HealthChecks watching(List<DistributedSupervisor> more) {
         return new HealthChecks(
                 node,
                 checks,
@@ -179,6 +183,11 @@ public final class HealthChecks implements MeterBinder {
             Severity severity = Objects.requireNonNull(checks.get(run.getKey())).severity();
             run.getValue().problem(deadline).ifPresent(why -> all.add(new HealthProblem(run.getKey(), severity, why)));
         }
+        if (all.stream().noneMatch(problem -> problem.severity() == Severity.CRITICAL)) {
+            supervisors.forEach(supervisor -> SupervisorAccess.confirmReady(supervisor)
+                    .ifPresent(
+                            why -> all.add(new HealthProblem(supervisor.name() + ".types", Severity.CRITICAL, why))));
+        }
         return all.stream()
                 .filter(problem -> inhibitions.stream().noneMatch(rule -> rule.hides(problem, all)))
                 .sorted(Comparator.comparing(HealthProblem::severity))
@@ -198,7 +207,7 @@ public final class HealthChecks implements MeterBinder {
         if (checks.isEmpty()) {
             return other;
         }
-        HealthChecks all = other.withMetersOf(supervisors);
+        HealthChecks all = other.watching(supervisors);
         for (Map.Entry<String, Check> one : checks.entrySet()) {
             all = all.check(
                     one.getKey(), one.getValue().severity(), one.getValue().condition());

@@ -1,11 +1,16 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
+import dev.pando.core.Exported;
+import dev.pando.core.Handoff;
+import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
 import java.util.LinkedHashMap;
@@ -21,6 +26,7 @@ final class Adoptions {
     private final Replica replica;
     private final Peers peers;
     private final Placer placer;
+    private final Specs specs;
     /// The former owners that wait to learn whether their child has started here.
     private final Map<Payload, Adoption> open = new LinkedHashMap<>();
     /// The former owner's record of each adopted child, kept until the former owner is known to have given the
@@ -31,12 +37,13 @@ final class Adoptions {
     /// @param former its record of the child
     record Adoption(Pid from, Entry former) {}
 
-    Adoptions(Node node, RecordStore records, Replica replica, Peers peers, Placer placer) {
+    Adoptions(Node node, RecordStore records, Replica replica, Peers peers, Placer placer, Specs specs) {
         this.node = node;
         this.records = records;
         this.replica = replica;
         this.peers = peers;
         this.placer = placer;
+        this.specs = specs;
     }
 
     /// Claims a child that is handed over, or refuses it.
@@ -54,15 +61,37 @@ final class Adoptions {
         // A third copy of the child has lost a conflict to the former owner, and may not know that yet. Its claim
         // would beat the new claim of this node.
         boolean contested = replica.hasRivalThatBeats(key, claim);
-        if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(theirs.spec())) {
+        ChildSpec spec = specs.successor(theirs.spec(), Owner.of(theirs));
+        boolean isDrained = adopt.cause().filter(Arrival.Cause.DRAINED::equals).isPresent();
+        if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(spec, isDrained)) {
             refuse(adopt, "does not accept it");
+            return false;
+        }
+        Optional<String> mismatch = mismatch(adopt, spec);
+        if (mismatch.isPresent()) {
+            refuse(new Adoption(adopt.from(), theirs), ExitReason.Other.of("on " + node + ", " + mismatch.get()), true);
             return false;
         }
         open.put(key, new Adoption(adopt.from(), theirs));
         former.put(key, theirs);
         records.put(new Entry(
-                key, claim, token.stamp(), theirs.spec(), ChildState.STARTING, Optional.empty(), false, adopt.cause()));
+                key, claim, token.stamp(), spec, ChildState.STARTING, Optional.empty(), false, adopt.cause()));
         return true;
+    }
+
+    /// Why this build must not start a child.
+    private Optional<String> mismatch(Adopt adopt, ChildSpec spec) {
+        if (!Specs.isReadable(spec)) {
+            return Optional.of("its spec is " + spec.behaviour());
+        }
+        if (!(adopt.inheritance().orElse(null) instanceof Inheritance.Of(Exported state))) {
+            return Optional.empty();
+        }
+        if (!(spec.behaviour() instanceof Handoff)) {
+            return Optional.of(Specs.kindOf(spec) + " does not implement Handoff");
+        }
+        return specs.misreading(
+                Owner.of(adopt.former()), Specs.kindOf(adopt.former().spec()), state, spec);
     }
 
     /// Refuses a child that is handed over.

@@ -21,13 +21,15 @@ public final class ChildDirectory {
     private final String supervisor;
     private final Listeners listeners;
     private final Outages outages;
+    private final Readiness readiness;
     private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
     /// Children of this node that have been asked to passivate, and have not refused.
     private final Set<Pid> mayEnd = ConcurrentHashMap.newKeySet();
 
     private volatile boolean hasWorkers = true;
 
-    public ChildDirectory(String supervisor, Listeners listeners, Clock clock) {
+    public ChildDirectory(String supervisor, Listeners listeners, Clock clock, Readiness readiness) {
+        this.readiness = readiness;
         this.outages = new Outages(clock);
         this.supervisor = supervisor;
         this.listeners = listeners;
@@ -43,6 +45,10 @@ public final class ChildDirectory {
 
     public void markAsShards() {
         hasWorkers = false;
+    }
+
+    public Readiness readiness() {
+        return readiness;
     }
 
     public Outages outages() {

@@ -41,6 +41,10 @@ record Entry(
         return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver);
     }
 
+    Entry with(ChildSpec other) {
+        return new Entry(key, claim, version, other, state, pid, crashed, handedOver);
+    }
+
     String id() {
         return (String) key.value();
     }
@@ -102,7 +106,9 @@ record Entry(
     /// Whether this record, which has just arrived, replaces the known one.
     boolean replaces(Entry known) {
         if (claim.token().equals(known.claim.token())) {
-            return !isLost() && (known.isLost() || version > known.version);
+            return isLost()
+                    ? known.isLost() && Specs.isReadable(spec) && !Specs.isReadable(known.spec)
+                    : known.isLost() || version > known.version;
         }
         if (yields()) {
             return known.yields() && claim.follows(known.claim);

@@ -30,6 +30,7 @@ final class Failover {
     private final Replica replica;
     private final Peers peers;
     private final Placer placer;
+    private final Specs specs;
     private final LocalChildren children;
     private final Guard guard;
     private final OtherScopes otherScopes;
@@ -44,6 +45,7 @@ final class Failover {
             Replica replica,
             Peers peers,
             Placer placer,
+            Specs specs,
             LocalChildren children,
             Guard guard,
             OtherScopes otherScopes,
@@ -53,6 +55,7 @@ final class Failover {
         this.replica = replica;
         this.peers = peers;
         this.placer = placer;
+        this.specs = specs;
         this.children = children;
         this.guard = guard;
         this.otherScopes = otherScopes;
@@ -71,7 +74,7 @@ final class Failover {
                         && !placer.mayTakeOver(spec.id(), lost.get().claim().owner()))) {
             return false;
         }
-        records.claim(spec);
+        records.claim(specs.readable(spec));
         children.claimed(key, lost.isPresent());
         return true;
     }
@@ -106,7 +109,7 @@ final class Failover {
     }
 
     private void start(Entry orphan) {
-        if (orphan.isHandoff() && !orphan.crashed() && peers.wasDraining(orphan)) {
+        if (records.get(orphan.key()).orElseThrow().isHandoff() && !orphan.crashed() && peers.wasDraining(orphan)) {
             String why = orphan.claim().owner() + " has stopped before it could hand the state over; see its log";
             children.inherit(orphan.key(), new Inheritance.Lost(ExitReason.Other.of(why)));
         }
@@ -134,6 +137,9 @@ final class Failover {
                     || !mayClaim(Optional.of(orphan))) {
                 continue;
             }
+            if (dropIfUnrunnable(orphan)) {
+                continue;
+            }
             ChildSpec spec = orphan.spec();
             Optional<NodeName> chosen = placer.place(spec);
             if (chosen.filter(node.name()::equals).isPresent()) {
@@ -147,6 +153,28 @@ final class Failover {
             }
         }
         return offers;
+    }
+
+    /// Forgets an ownerless child that no node can run, so that the next request brings a spec. Each node does that
+    /// for itself, because a tombstone would also end a copy behind a partition.
+    ///
+    /// @return whether it did
+    boolean dropIfUnrunnable(Entry orphan) {
+        if (Specs.isReadable(orphan.spec())
+                || !orphan.isLost()
+                || peers.isJoining()
+                || !mayClaim(Optional.of(orphan))
+                || placer.isRunnable(orphan)) {
+            return false;
+        }
+        if (placer.isHome(orphan.spec())) {
+            children.stateLost(
+                    orphan,
+                    ExitReason.Other.of("no node can run its spec, which is "
+                            + orphan.spec().behaviour()));
+        }
+        records.forget(orphan.key());
+        return true;
     }
 
     /// Whether the child's owner is reachable and will run it. An owner without a quorum might not run it for a

@@ -9,6 +9,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.SupervisorOptions;
@@ -43,6 +44,7 @@ final class LocalChildren {
     private final Adoptions adoptions;
     private final Moves moves;
     private final IdleChildren idle;
+    private final Specs specs;
     private final Outages outages;
     private final GroupedLog eventLog;
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
@@ -87,6 +89,7 @@ final class LocalChildren {
             IdleChildren idle,
             PausedChildren paused,
             ChildNames names,
+            Specs specs,
             Outages outages,
             GroupedLog eventLog) {
         this.node = node;
@@ -99,6 +102,7 @@ final class LocalChildren {
         this.idle = idle;
         this.paused = paused;
         this.names = names;
+        this.specs = specs;
         this.outages = outages;
         this.eventLog = eventLog;
     }
@@ -199,7 +203,12 @@ final class LocalChildren {
     }
 
     void launch(Payload key) {
-        Entry entry = records.get(key).orElseThrow();
+        Entry known = records.get(key).orElseThrow();
+        Entry entry = known.with(specs.own(known.spec()));
+        if (entry.spec().behaviour() instanceof WireAccess.Unreadable unreadable) {
+            notStarted(known, ExitReason.Other.of(unreadable.why()));
+            return;
+        }
         try {
             Local local = local(key);
             local.earlyRetry = null;
@@ -209,7 +218,7 @@ final class LocalChildren {
                     entry.spec().behaviour(),
                     entry.spec().name(),
                     Optional.of(new Self.Held(entry.id(), entry.claim().token())),
-                    local.inheritance);
+                    local.inheritance.filter(_ -> entry.isHandoff()));
             processes.put(pid, key);
             local.process = Optional.of(pid);
             merges.inherited(pid, local.merged);
@@ -232,6 +241,7 @@ final class LocalChildren {
         Local local = local(key);
         local.hasRun = true;
         local.restarts.started(now());
+        specs.started(entry.spec());
         countIfStateLost(entry);
         local.inheritance = Optional.empty();
         Entry running = records.change(entry, ChildState.RUNNING, Optional.of(pid));

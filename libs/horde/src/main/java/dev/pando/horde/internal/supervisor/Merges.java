@@ -42,6 +42,7 @@ final class Merges {
     private final Node node;
     private final Replica replica;
     private final Peers peers;
+    private final Specs specs;
     private final GroupedLog eventLog;
     private final IdleChildren idle;
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
@@ -68,10 +69,11 @@ final class Merges {
         }
     }
 
-    Merges(Node node, Replica replica, Peers peers, IdleChildren idle, GroupedLog eventLog) {
+    Merges(Node node, Replica replica, Peers peers, Specs specs, IdleChildren idle, GroupedLog eventLog) {
         this.node = node;
         this.replica = replica;
         this.peers = peers;
+        this.specs = specs;
         this.idle = idle;
         this.eventLog = eventLog;
     }
@@ -210,7 +212,16 @@ final class Merges {
                 .flatMap(Entry::pid)
                 .filter(node::isHere)
                 .ifPresent(pid -> {
-                    if (idle.mayEnd(pid)) {
+                    ChildSpec spec = known.get().spec();
+                    Optional<String> misreading =
+                            specs.misreading(Owner.of(receipt.from()), Specs.kindOf(spec), merge.exported(), spec);
+                    if (misreading.isPresent()) {
+                        eventLog.add(
+                                Level.ERROR,
+                                "cannot merge the state of another build's copy into",
+                                merge.id(),
+                                misreading.get());
+                    } else if (idle.mayEnd(pid)) {
                         hold(known.get(), receipt.state(), merge.exported(), receipt.contained());
                     } else {
                         merge(pid, receipt.state(), merge.exported(), receipt.contained());

@@ -1,6 +1,7 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
 import dev.pando.core.wire.WireName;
 
 /// One incarnation of a node that owns children.
@@ -10,5 +11,9 @@ record Owner(NodeName node, long incarnation) {
     static Owner of(Entry entry) {
         Claim claim = entry.claim();
         return new Owner(claim.owner(), claim.token().incarnation());
+    }
+
+    static Owner of(Pid server) {
+        return new Owner(server.node(), server.incarnation());
     }
 }

@@ -48,6 +48,7 @@ final class Peers {
     private final Name name;
     private final Optional<Scope> scope;
     private final Replica replica;
+    private final Builds builds;
     private final boolean listsAllChildren;
     private final long since;
     /// The resource types of this node.
@@ -83,12 +84,14 @@ final class Peers {
             Optional<Scope> scope,
             Placement placement,
             Replica replica,
+            Builds builds,
             boolean listsAllChildren,
             Function<Sync, Cast> envelope) {
         this.node = cluster.node();
         this.name = name;
         this.scope = scope;
         this.replica = replica;
+        this.builds = builds;
         this.listsAllChildren = listsAllChildren;
         this.envelope = envelope;
         this.labels = new PeerLabels(cluster, placement);
@@ -100,7 +103,7 @@ final class Peers {
     }
 
     private Cast introduction() {
-        return envelope.apply(new Sync.Introduction(Self.pid(), since, ours, leaving, scope));
+        return envelope.apply(new Sync.Introduction(Self.pid(), since, ours, leaving, scope, builds.announcement()));
     }
 
     /// Whether an introduction comes from a peer, as opposed to one of the [OtherScopes].
@@ -111,6 +114,24 @@ final class Peers {
     /// Introduces this server to one that is no peer.
     void introduceTo(Pid server) {
         Self.cast(server, introduction());
+    }
+
+    /// Sends the peers this node's build, if that has changed.
+    void announceBuild() {
+        if (builds.takeChange()) {
+            servers().stream().filter(this::comparesTypes).forEach(this::introduceTo);
+        }
+    }
+
+    boolean comparesTypes(Pid server) {
+        return node.understands(server.node(), Feature.WORKER_TYPES);
+    }
+
+    boolean isYounger(NodeName other) {
+        return peerServers
+                .get(other)
+                .filter(peer -> !isOlder(peer.introduction()))
+                .isPresent();
     }
 
     /// Whether another server started before this one. The two come to opposite answers.
@@ -187,7 +208,12 @@ final class Peers {
         return isJoining() && !other.equals(node.name()) && !metWhileJoining.contains(other);
     }
 
-    private boolean isJoining() {
+    /// Whether this server has met its peers, and has their records.
+    boolean hasJoined() {
+        return firstMetNanos.isPresent() && !isJoining() && isInformed();
+    }
+
+    boolean isJoining() {
         return firstMetNanos.isPresent()
                 && node.host().clock().nanos() - firstMetNanos.getAsLong() < JOIN_TIME.toNanos();
     }
@@ -265,7 +291,7 @@ final class Peers {
     private void noteShutdown(Pid server) {
         long now = node.host().clock().nanos();
         shutDown.values().removeIf(since -> now - since > SHUTDOWN_RETENTION.toNanos());
-        shutDown.put(new Owner(server.node(), server.incarnation()), now);
+        shutDown.put(Owner.of(server), now);
     }
 
     /// Whether the last owner of a child has meant to hand it over.
@@ -416,7 +442,18 @@ final class Peers {
         }
     }
 
+    /// Release 0.5 would drop a whole batch for one unreadable spec.
     private void tell(Collection<Pid> servers, List<Entry> entries, List<Tombstone> tombstones) {
+        List<Entry> readable =
+                entries.stream().filter(entry -> Specs.isReadable(entry.spec())).toList();
+        if (readable.size() == entries.size()) {
+            send(servers, entries, tombstones);
+        } else {
+            servers.forEach(server -> send(List.of(server), comparesTypes(server) ? entries : readable, tombstones));
+        }
+    }
+
+    private void send(Collection<Pid> servers, List<Entry> entries, List<Tombstone> tombstones) {
         Map<Payload, Piece> byKey = new LinkedHashMap<>();
         tombstones.forEach(tombstone ->
                 byKey.computeIfAbsent(tombstone.key(), Piece::of).tombstones().add(tombstone));

@@ -4,6 +4,8 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Candidate;
 import dev.pando.horde.SupervisorOptions;
@@ -14,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.event.Level;
 
 /// Calls the user's placement and hooks to choose the node of a child. If that code throws, the error is logged
@@ -25,14 +29,26 @@ final class Placer {
     private final SupervisorOptions options;
     private final Peers peers;
     private final Replica replica;
+    private final Builds builds;
+    private final Specs specs;
     private final GroupedLog eventLog;
+    private boolean stopping;
 
-    Placer(Cluster cluster, SupervisorOptions options, Peers peers, Replica replica, GroupedLog eventLog) {
+    Placer(
+            Cluster cluster,
+            SupervisorOptions options,
+            Peers peers,
+            Replica replica,
+            Builds builds,
+            Specs specs,
+            GroupedLog eventLog) {
         this.cluster = cluster;
         this.node = cluster.node();
         this.options = options;
         this.peers = peers;
         this.replica = replica;
+        this.builds = builds;
+        this.specs = specs;
         this.eventLog = eventLog;
     }
 
@@ -42,12 +58,46 @@ final class Placer {
         return place(spec, candidates(spec), peers.labels()::absence);
     }
 
+    /// The node for a new child that this node cannot run.
+    Optional<NodeName> delegate(ChildSpec spec, Pid requester) {
+        return place(
+                spec,
+                candidates(
+                        spec,
+                        other -> !other.node().equals(node.name())
+                                && !isHalted(other)
+                                && specs.canRun(other, spec, Owner.of(requester))),
+                Absence.FOREVER);
+    }
+
     /// Whether placement would choose this node if it were the only one.
-    boolean mayRunHere(ChildSpec spec) {
-        List<Candidate> here = candidates(spec).stream()
-                .filter(candidate -> candidate.node().equals(node.name()))
-                .toList();
-        return place(spec, here, Absence.FOREVER).isPresent();
+    ///
+    /// @param lastResort whether even a halted node should run the child
+    boolean mayRunHere(ChildSpec spec, boolean lastResort) {
+        return place(
+                        spec,
+                        candidates(spec, one -> one.node().equals(node.name()) && (lastResort || !isHalted(one))),
+                        Absence.FOREVER)
+                .isPresent();
+    }
+
+    /// Whether the build of any node can run a child, even if that node takes none now.
+    boolean isRunnable(Entry child) {
+        return Stream.concat(Stream.of(Self.pid()), peers.servers().stream())
+                .anyMatch(server -> specs.canRun(Owner.of(server), child.spec(), Owner.of(child)));
+    }
+
+    /// Whether placement would choose this node if all could run the child.
+    boolean isHome(ChildSpec spec) {
+        return place(spec, candidates(spec, _ -> true), Absence.FOREVER)
+                .filter(node.name()::equals)
+                .isPresent();
+    }
+
+    /// From now on, children that no other node takes may move to a halted one, which keeps the states that it can
+    /// read.
+    void nodeStops() {
+        stopping = true;
     }
 
     /// The node for a child, if that is not this one.
@@ -57,6 +107,10 @@ final class Placer {
         List<Candidate> others = candidates(spec).stream()
                 .filter(candidate -> !without.contains(candidate.node()))
                 .toList();
+        if (others.isEmpty() && stopping) {
+            others = candidates(
+                    spec, other -> !without.contains(other.node()) && specs.canRun(other, spec, Owner.of(Self.pid())));
+        }
         return place(spec, others, Absence.FOREVER).filter(chosen -> !chosen.equals(node.name()));
     }
 
@@ -76,12 +130,26 @@ final class Placer {
         }
     }
 
+    /// The candidates for a new child do not depend on its spec, so that nodes of different builds choose the same one.
     private List<Candidate> candidates(ChildSpec spec) {
+        Entry known = replica.get(new Payload(spec.id())).orElse(null);
+        return candidates(
+                spec, one -> !isHalted(one) && (known == null || specs.canRun(one, known.spec(), Owner.of(known))));
+    }
+
+    private List<Candidate> candidates(ChildSpec spec, Predicate<Owner> eligible) {
         return peers
-                .with(spec.behaviour().resources().stream().map(Class::getName).toList())
+                .with(specs.readable(spec).behaviour().resources().stream()
+                        .map(Class::getName)
+                        .toList())
                 .stream()
+                .filter(name -> eligible.test(Owner.of(peers.on(name).orElseGet(Self::pid))))
                 .map(this::candidate)
                 .toList();
+    }
+
+    private boolean isHalted(Owner candidate) {
+        return builds.of(candidate).filter(WorkerBuild::halted).isPresent();
     }
 
     private Candidate candidate(NodeName of) {

@@ -3,6 +3,7 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.NodeUp;
 import dev.pando.cluster.Succession;
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.Exit;
 import dev.pando.core.ExitReason;
@@ -19,15 +20,19 @@ import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Via;
 import dev.pando.horde.SupervisorOptions;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The process of a distributed supervisor on one node: passes messages and signals to its [SupervisorState].
 ///
 /// @param name the registered name of the supervisor's server on every node
+/// @param specOf the function from id to spec, if the supervisor has one
 public record Server(
         Cluster cluster,
         Name name,
         SupervisorOptions options,
+        Optional<Function<String, ChildSpec>> specOf,
         ChildDirectory directory,
         Gateways gateways,
         ChildNames names,
@@ -42,7 +47,7 @@ public record Server(
     @Override
     public SupervisorState init() {
         return succession.begin(() -> {
-            SupervisorState state = new SupervisorState(cluster, name, options, directory, gateways, names);
+            SupervisorState state = new SupervisorState(cluster, name, options, specOf, directory, gateways, names);
             state.start();
             return state;
         });

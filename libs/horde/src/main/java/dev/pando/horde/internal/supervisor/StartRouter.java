@@ -1,6 +1,7 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
@@ -8,6 +9,8 @@ import dev.pando.core.Self;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /// Routes each request for a child to the node that runs it, or else to the node that the placement chooses.
@@ -16,24 +19,35 @@ import java.util.Optional;
 /// Each node decides by its own records whether to forward a request, which takes at most three hops. The caller's
 /// node remembers the request, and repeats it if the target is lost or does not answer for a while. So the caller
 /// either gets the child or times out.
+///
+/// If the chosen node cannot run the spec of a new child, it delegates the start to a node that can. It sends all
+/// further requests there too, until it has the child's record. So requests from different builds start one copy.
 final class StartRouter {
 
     private static final int HOPS_MAX = 3;
+    /// Longer than the record of a delegated child takes to arrive.
+    private static final int DELEGATION_TICKS = 10;
 
     private final NodeName self;
     private final RecordStore records;
     private final Peers peers;
     private final Placer placer;
+    private final Specs specs;
     private final PendingStarts pending;
     private final LocalChildren children;
     private final Failover failover;
     private final ForwardedRequests forwarded = new ForwardedRequests();
+    private final Map<String, Delegation> delegations = new LinkedHashMap<>();
+    private long ticks;
+
+    private record Delegation(Pid server, long tick) {}
 
     StartRouter(
             NodeName self,
             RecordStore records,
             Peers peers,
             Placer placer,
+            Specs specs,
             PendingStarts pending,
             LocalChildren children,
             Failover failover) {
@@ -41,6 +55,7 @@ final class StartRouter {
         this.records = records;
         this.peers = peers;
         this.placer = placer;
+        this.specs = specs;
         this.pending = pending;
         this.children = children;
         this.failover = failover;
@@ -63,23 +78,24 @@ final class StartRouter {
     /// @param requester the server of the node that the caller is on
     /// @param hops how often the request has been forwarded
     void route(ChildSpec spec, Pid requester, int hops) {
-        Optional<Entry> known = records.get(new Payload(spec.id()));
+        Optional<Entry> known = records.get(new Payload(spec.id()))
+                .filter(entry -> peers.hasOwnerOf(entry) || !failover.dropIfUnrunnable(entry));
         if (known.isPresent() && !known.get().isLost()) {
-            routeToOwner(known.get(), requester, hops);
+            routeToOwner(known.get(), spec, requester, hops);
         } else if (known.filter(peers::hasOwnerOf).isPresent()) {
             // Other nodes have only reported that the child exists. Its owner knows where it runs, or that it has
             // ended.
-            passToOwner(known.get(), requester, hops);
+            passToOwner(known.get(), spec, requester, hops);
         } else if (failover.scopeMismatch().isPresent()) {
             pending.refuse(requester, spec.id(), failover.scopeMismatch().orElseThrow());
         } else if (peers.isInformed() || !requester.equals(Self.pid())) {
             // A supervisor that has just started may not know the owner of a child yet, so callers on its node
             // wait.
-            routeToPlace(known.map(Entry::spec).orElse(spec), requester, hops);
+            routeToPlace(known.map(Entry::spec).filter(Specs::isReadable).orElse(spec), requester, hops);
         }
     }
 
-    private void routeToOwner(Entry entry, Pid requester, int hops) {
+    private void routeToOwner(Entry entry, ChildSpec spec, Pid requester, int hops) {
         // Do not relay another node's record. Only updates from the owner arrive in order. A relayed record could
         // arrive after the child has passivated and its tombstone has expired, and would then point to a dead
         // process for ever.
@@ -87,7 +103,7 @@ final class StartRouter {
         if (!relays && entry.serves() && records.mayKnow(requester, entry)) {
             pending.answer(requester, entry, false);
         } else if (!records.isMine(entry)) {
-            passToOwner(entry, requester, hops);
+            passToOwner(entry, spec, requester, hops);
         } else if (entry.state() == ChildState.CRASHED && failover.hasQuorum()) {
             children.startCrashed(entry, requester);
         } else {
@@ -95,20 +111,58 @@ final class StartRouter {
         }
     }
 
-    private void passToOwner(Entry entry, Pid requester, int hops) {
+    private void passToOwner(Entry entry, ChildSpec spec, Pid requester, int hops) {
         peers.on(entry.claim().owner())
                 .filter(_ -> hops < HOPS_MAX)
-                .ifPresent(owner -> pass(owner, entry.spec(), requester, hops));
+                .ifPresent(owner -> pass(owner, spec, requester, hops));
     }
 
     private void routeToPlace(ChildSpec spec, Pid requester, int hops) {
         Optional<NodeName> chosen = placer.place(spec);
         boolean here = chosen.filter(self::equals).isPresent();
-        if (here || (hops >= HOPS_MAX && placer.mayRunHere(spec))) {
-            startHere(spec, requester);
+        if (here || (hops >= HOPS_MAX && placer.mayRunHere(spec, false))) {
+            startOrDelegate(spec, requester, hops);
         } else {
             chosen.flatMap(peers::on).ifPresent(server -> pass(server, spec, requester, hops));
         }
+    }
+
+    private void startOrDelegate(ChildSpec spec, Pid requester, int hops) {
+        ChildSpec own = specs.successor(spec, Owner.of(requester));
+        boolean mayDelegate =
+                hops < HOPS_MAX && records.get(new Payload(spec.id())).isEmpty();
+        Optional<Pid> delegate = Optional.ofNullable(delegations.get(spec.id()))
+                .map(Delegation::server)
+                .filter(peers::knows)
+                .or(() -> Specs.isReadable(own)
+                        ? Optional.empty()
+                        : placer.delegate(spec, requester).flatMap(peers::on))
+                .filter(_ -> mayDelegate && (Specs.isReadable(own) || peers.comparesTypes(requester)));
+        if (delegate.isPresent()) {
+            delegate(delegate.get(), spec, requester);
+        } else if (Specs.isReadable(own)) {
+            startHere(own, requester);
+        } else {
+            String why = "child '" + spec.id() + "' cannot start on " + self + ", where its spec is " + own.behaviour();
+            pending.refuse(requester, spec.id(), new ExitReason.Overloaded(why, 0));
+        }
+    }
+
+    private void delegate(Pid server, ChildSpec spec, Pid requester) {
+        delegations.merge(
+                spec.id(),
+                new Delegation(server, ticks),
+                (earlier, now) -> earlier.server().equals(server) ? earlier : now);
+        if (Specs.isReadable(spec)) {
+            pass(server, spec, requester, HOPS_MAX);
+        } else {
+            Self.cast(requester, new SupervisorProtocol.PlaceOn(spec.id(), server));
+        }
+    }
+
+    /// Sends a request of this node to the server to which its start was delegated.
+    void placeOn(String id, Pid server) {
+        pending.again(id).ifPresent(spec -> pass(server, spec, Self.pid(), HOPS_MAX));
     }
 
     private void startHere(ChildSpec spec, Pid requester) {
@@ -152,5 +206,7 @@ final class StartRouter {
     void askOverdue() {
         pending.overdue().forEach(this::ask);
         forwarded.tick();
+        ticks++;
+        delegations.values().removeIf(delegation -> ticks - delegation.tick() > DELEGATION_TICKS);
     }
 }

@@ -10,6 +10,7 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Token;
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
@@ -24,7 +25,7 @@ import java.util.Optional;
 /// peers: the supervisor's servers on other nodes.
 ///
 /// Nodes of release 0.1 know most of them by other names, which [WireName] gives.
-public sealed interface SupervisorProtocol {
+public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
 
     /// A caller on this node asks for a child, which may run on any node.
     @WireName("dev.pando.horde.SupervisorProtocol$Ensure")
@@ -72,8 +73,10 @@ public sealed interface SupervisorProtocol {
 
     /// Drains this node. The answer comes when no further child can move, and is the number of children that are
     /// left.
+    ///
+    /// @param stopping whether the children that are left are about to be stopped
     @WireName("dev.pando.horde.SupervisorProtocol$Leave")
-    record Leave() implements SupervisorProtocol, Call<Integer> {}
+    record Leave(boolean stopping) implements SupervisorProtocol, Call<Integer> {}
 
     /// Reverts [Leave]. The answer is the reason for a refusal.
     @Requires(Feature.HEALTH)
@@ -126,6 +129,10 @@ public sealed interface SupervisorProtocol {
     /// Answers `Place`: the node to which the request was forwarded is lost.
     @WireName("dev.pando.horde.SupervisorProtocol$AskAgain")
     record AskAgain(String id) implements SupervisorProtocol, Cast {}
+
+    /// Answers `Place`: the sender cannot read the spec, and the receiver should send it to this server.
+    @Requires(Feature.WORKER_TYPES)
+    record PlaceOn(String id, Pid server) implements SupervisorProtocol, Cast {}
 
     /// A peer asks this node to apply an update and confirm it.
     ///

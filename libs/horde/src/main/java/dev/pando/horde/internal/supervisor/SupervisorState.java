@@ -30,10 +30,12 @@ import dev.pando.horde.internal.supervisor.SupervisorProtocol.Moved;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Terminated;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -57,6 +59,9 @@ final class SupervisorState implements Moves.Context {
     private final ChildDirectory directory;
     private final ChildNames names;
     private final Replica replica = new Replica();
+    private final Builds builds;
+    private final Specs specs;
+    private final DeployCheck deployCheck;
     private final Peers peers;
     private final OtherScopes otherScopes;
     private final RecordStore records;
@@ -82,6 +87,7 @@ final class SupervisorState implements Moves.Context {
             Cluster cluster,
             Name server,
             SupervisorOptions options,
+            Optional<Function<String, ChildSpec>> specOf,
             ChildDirectory directory,
             Gateways gateways,
             ChildNames names) {
@@ -90,27 +96,32 @@ final class SupervisorState implements Moves.Context {
         this.names = names;
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
+        this.builds = new Builds(cluster, directory.hasWorkers(), specOf.isPresent());
+        this.specs = new Specs(node, builds, specOf);
         this.peers = new Peers(
                 cluster,
                 server,
                 gateways.scope(),
                 options.placement(),
                 replica,
+                builds,
                 quorum.isPresent(),
                 SupervisorProtocol.Synced::new);
+
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
         this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), cluster, peers, replica) : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
         this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
-        this.placer = new Placer(cluster, options, peers, replica, eventLog);
+        this.placer = new Placer(cluster, options, peers, replica, builds, specs, eventLog);
+        this.deployCheck = new DeployCheck(node, directory, options, replica, peers, builds, specs, placer);
         this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
         this.paused = new PausedChildren(node, options, records, eventLog);
-        this.merges = new Merges(node, replica, peers, idle, eventLog);
+        this.merges = new Merges(node, replica, peers, specs, idle, eventLog);
         this.losers = new ConflictLosers(node, merges, options.handOver(), eventLog);
         this.moves = new Moves(node, this, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
-        this.adoptions = new Adoptions(node, records, replica, peers, placer);
+        this.adoptions = new Adoptions(node, records, replica, peers, placer, specs);
         this.children = new LocalChildren(
                 node,
                 options,
@@ -122,6 +133,7 @@ final class SupervisorState implements Moves.Context {
                 idle,
                 paused,
                 names,
+                specs,
                 directory.outages(),
                 eventLog);
         this.suspendedStates = new SuspendedStates(node, replica, records, children);
@@ -132,11 +144,12 @@ final class SupervisorState implements Moves.Context {
                 replica,
                 peers,
                 placer,
+                specs,
                 children,
                 guard,
                 otherScopes,
                 quorum.map(needed -> new PendingTakeOvers(node.name(), needed, this::askToConfirm)));
-        this.router = new StartRouter(node.name(), records, peers, placer, pending, children, failover);
+        this.router = new StartRouter(node.name(), records, peers, placer, specs, pending, children, failover);
         this.shutdown = new GracefulShutdown(node, supervisor, records, peers, children, moves, merges, losers);
     }
 
@@ -163,13 +176,17 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.ListOwned list -> Self.from(list).reply(records.page(list.after(), list.limit()));
             case SupervisorProtocol.Count count -> Self.from(count).reply(status());
             case SupervisorProtocol.Place(ChildSpec spec, Pid requester, int hops) ->
-                router.route(spec, requester, hops);
-            case SupervisorProtocol.Placed(Entry entry, boolean started) -> placed(entry, started);
+                router.route(specs.received(spec, Owner.of(requester)), requester, hops);
+            case SupervisorProtocol.PlaceOn(String id, Pid server) -> router.placeOn(id, server);
+            case SupervisorProtocol.Placed(Entry entry, boolean started) -> placed(fromOwner(entry), started);
             case SupervisorProtocol.NotPlaced(String id, ExitReason reason) ->
                 pending.refuse(id, paused.retriable(id, reason));
             case SupervisorProtocol.AskAgain(String id) -> router.askAgain(id);
             case SupervisorProtocol.Leave leave -> {
                 rebalancer.stop();
+                if (leave.stopping()) {
+                    placer.nodeStops();
+                }
                 shutdown.begin(Self.from(leave));
             }
             case SupervisorProtocol.Undrain undrain -> {
@@ -185,8 +202,10 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Move move -> move(move);
             case SupervisorProtocol.Redistribute redistribute ->
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
-            case SupervisorProtocol.Adopt adopt -> adopt(adopt);
-            case SupervisorProtocol.Adopted(Entry now, Token former) -> moves.adopted(now, former);
+            case SupervisorProtocol.Adopt adopt ->
+                adopt(new SupervisorProtocol.Adopt(
+                        fromOwner(adopt.former()), adopt.inheritance(), adopt.from(), adopt.merged(), adopt.cause()));
+            case SupervisorProtocol.Adopted(Entry now, Token former) -> moves.adopted(fromOwner(now), former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
                 moves.notAdopted(id, former, reason, tried);
             case SupervisorProtocol.OfferAgain(String id, long step) -> moves.offerAgain(id, step);
@@ -227,6 +246,7 @@ final class SupervisorState implements Moves.Context {
 
     /// Runs after each message and signal, since any of them may have completed a drain.
     void afterMessage() {
+        peers.announceBuild();
         shutdown.answerIfDone(guard::seesMajority);
     }
 
@@ -241,6 +261,8 @@ final class SupervisorState implements Moves.Context {
         } else if (refusal.isPresent()) {
             from.reply(new Ensured.NotStarted(refusal.get()));
         } else {
+            // The node may have registered the class of this spec just now.
+            peers.announceBuild();
             router.start(ensure.spec(), from, node.host().clock().nanos() + ensure.budgetNanos());
         }
     }
@@ -455,16 +477,26 @@ final class SupervisorState implements Moves.Context {
 
     // ---- updates from other nodes
 
+    private Entry fromOwner(Entry entry) {
+        return specs.received(entry, Owner.of(entry));
+    }
+
     private void met(Sync.Introduction introduction) {
         peers.lost(introduction).ifPresent(this::lost);
         if (!peers.sharesScope(introduction)) {
             otherScopes.met(introduction);
+            directory.readiness().compared(introduction.server().node());
             settleAll();
-        } else if (peers.met(introduction)) {
+            return;
+        }
+        boolean hasChanged = builds.learn(introduction.server(), introduction.build());
+        if (peers.met(introduction)) {
             otherScopes.sendKnownScopes(introduction);
             rebalancer.membersChanged();
             guard.met(introduction.server());
             settleAll();
+        } else if (hasChanged) {
+            capacityChanged();
         }
     }
 
@@ -474,6 +506,8 @@ final class SupervisorState implements Moves.Context {
         fenced.synced(told.server());
         suspendedStates.synced(told);
         guard.here(told.server());
+        deployCheck.evaluate();
+        directory.readiness().compared(told.server().node());
         if (peers.isInformed()) {
             settleAll();
         }
@@ -522,8 +556,11 @@ final class SupervisorState implements Moves.Context {
         Set<Payload> orphans = new LinkedHashSet<>();
         for (Entry entry : update.entries()) {
             if (entry.isLost() || entry.claim().isOf(server.node(), server.incarnation())) {
-                hear(entry);
+                hear(specs.received(entry, Owner.of(server)));
                 if (entry.isLost()) {
+                    if (!peers.hasOwnerOf(entry)) {
+                        builds.reported(entry, server);
+                    }
                     orphans.add(entry.key());
                 }
             }
@@ -627,6 +664,10 @@ final class SupervisorState implements Moves.Context {
         moves.advanceEarly();
         rebalancer.membersChanged();
         guard.lost(server);
+        Set<Owner> owners = new HashSet<>();
+        replica.orphans().forEach(orphan -> owners.add(Owner.of(orphan)));
+        builds.retain(owner -> peers.has(owner) || owners.contains(owner));
+        deployCheck.evaluate();
     }
 
     private void capacityChanged() {
@@ -644,6 +685,7 @@ final class SupervisorState implements Moves.Context {
         Self.sendAfter(TICK, new SupervisorProtocol.Tick());
         pending.expire(node.host().clock().nanos());
         records.askOverdue();
+        deployCheck.evaluate();
         checkQuorum();
         guard.tick();
         failover.askAgain();

@@ -22,8 +22,15 @@ sealed interface Sync {
     /// @param resources the types of resources of the node
     /// @param leaving whether the node is draining and accepts no more children
     /// @param scope empty without a scope, and from release 0.2 or earlier
+    /// @param build empty from release 0.5 or earlier. A server introduces itself again when this changes
     @WireName("dev.pando.horde.Sync$Introduction")
-    record Introduction(Pid server, long since, List<String> resources, boolean leaving, Optional<Scope> scope)
+    record Introduction(
+            Pid server,
+            long since,
+            List<String> resources,
+            boolean leaving,
+            Optional<Scope> scope,
+            Optional<WorkerBuild> build)
             implements Sync {}
 
     /// The sender's node is draining and accepts no more children.

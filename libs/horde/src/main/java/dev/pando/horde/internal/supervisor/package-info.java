@@ -40,6 +40,11 @@
 ///   [dev.pando.horde.Placement] offers
 /// - [DelayedPlacement]: passes a placement the time for which nodes have been missing
 ///
+/// Builds:
+/// - [WorkerBuild], [Builds]: the types of each node's workers, and their comparisons
+/// - [Specs]: which spec this node runs, and which nodes can run one
+/// - [DeployCheck], [Readiness]: halt a new node whose build would lose running workers
+///
 /// Scopes:
 /// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them
 /// - [Gateways]: where callers on a node find a server in another scope
