@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// One compiled build of the application, and the loader of its classes.
 final class Build extends ClassLoader {
@@ -24,12 +25,21 @@ final class Build extends ClassLoader {
     private final Schema schema;
     private final Map<String, ByteArrayOutputStream> classFiles;
     private final Binding binding;
-    private final Callbacks callbacks;
+    /// Null for a build that runs only workers.
+    private final @Nullable Callbacks callbacks;
 
     Build(int number, Schema schema, Function<Build, Callbacks> callbacks) {
+        this(number, schema, new Sources(schema)::file, callbacks::apply);
+    }
+
+    Build(
+            int number,
+            Schema schema,
+            Function<Declaration, String> files,
+            Function<Build, @Nullable Callbacks> callbacks) {
         super("build " + number, Build.class.getClassLoader());
         this.schema = schema;
-        this.classFiles = BuildCompiler.compile(schema);
+        this.classFiles = BuildCompiler.compile(schema, files);
         this.binding = new Binding(schema, this::classOf, this);
         this.callbacks = callbacks.apply(this);
     }
@@ -39,7 +49,7 @@ final class Build extends ClassLoader {
     }
 
     Callbacks callbacks() {
-        return callbacks;
+        return requireNonNull(callbacks);
     }
 
     Binding binding() {
@@ -90,7 +100,7 @@ final class Build extends ClassLoader {
                 .orElseThrow(() -> new IllegalStateException("nobody has addressed " + entity));
     }
 
-    private Class<?> load(String name) {
+    Class<?> load(String name) {
         return requireNonNull(Class.forName(getUnnamedModule(), name), name);
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
@@ -44,7 +45,9 @@ final class BuildCompiler {
     private BuildCompiler() {}
 
     /// Returns the class files by binary name.
-    static synchronized Map<String, ByteArrayOutputStream> compile(Schema schema) {
+    ///
+    /// @param files the source of each kind
+    static synchronized Map<String, ByteArrayOutputStream> compile(Schema schema, Function<Declaration, String> files) {
         Map<String, ByteArrayOutputStream> classes = new HashMap<>();
         var output = new ForwardingJavaFileManager<>(FILES) {
             @Override
@@ -59,7 +62,7 @@ final class BuildCompiler {
             }
         };
         List<JavaFileObject> sources = schema.kinds().stream()
-                .map(kind -> Compiler.source(kind.name().simple(), new Sources(schema).file(kind)))
+                .map(kind -> Compiler.source(kind.name().simple(), files.apply(kind)))
                 .toList();
         var messages = new StringWriter();
         if (!JAVAC.getTask(messages, output, null, OPTIONS, null, sources).call()) {

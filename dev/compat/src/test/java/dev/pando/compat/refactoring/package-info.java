@@ -9,6 +9,7 @@
 /// | deploy the builds | `History`, `Fleet`, `Platform` |
 /// | write and read values | `Clients`, `Handlers`, `Content`, `ContentGenerator`, `Binding` |
 /// | check them | `Oracle` |
+/// | the same for workers | `WorkerRefactorings`, `WorkerHistory`, `GeneratedWorker`, `WorkerOracle` |
 ///
 /// `-Dpando.seed=17` replays one history. `-Dpando.sources=true` adds the source of each build to a failure.
 @NullMarked

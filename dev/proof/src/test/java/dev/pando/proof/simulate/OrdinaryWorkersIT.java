@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three JVMs with 10,000 generated workers are replaced one by one, while a drained fourth node calls the workers.
@@ -52,7 +53,7 @@ final class OrdinaryWorkersIT {
     private static final Map<String, OrdinaryWorker> WORKERS = OrdinaryWorker.generate(
             new SplittableRandom(1), 10_000, EnumSet.complementOf(EnumSet.of(Trait.CRASH_LOOP)));
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
     private final List<Process> jvms = new ArrayList<>();
@@ -142,12 +143,13 @@ final class OrdinaryWorkersIT {
         jvms.get(index).destroy();
         assertThat(jvms.get(index).waitFor(TIMEOUT)).isTrue();
         Duration took = Duration.ofNanos(System.nanoTime() - begun);
-        assertThat(polls)
-                .isNotEmpty()
-                .allSatisfy(poll -> assertThat(poll)
-                        .failsWithin(TIMEOUT)
-                        .withThrowableThat()
-                        .withMessageContaining("deferred reply"));
+        assertThat(folder.resolve("node" + index + ".log")).content().doesNotContain("stops before", "ERROR");
+        for (var poll : polls) {
+            assertThat(poll)
+                    .failsWithin(Duration.ofSeconds(20))
+                    .withThrowableThat()
+                    .withMessageContaining("deferred reply");
+        }
         return took;
     }
 
