@@ -17,6 +17,10 @@ spec:
       labels:
         app: finance
     spec:
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile:
+          type: RuntimeDefault
       # One machine must not take the majority with it.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -63,6 +67,10 @@ spec:
               cpu: 500m
             limits:
               memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: ["ALL"]
           volumeMounts:
             - name: tls
               mountPath: /opt/finance/tls

@@ -27,9 +27,9 @@ class Finance {
         Node node = Node.start(arguments[0], Protocols.of(Campaign.class));
         Cluster cluster = Cluster.of(node, config);
         Placement majority = Placement.quorum("finance-0", "finance-1", "finance-2");
-        var campaigns = DistributedSupervisor.of(cluster, "campaigns", majority);
+        var campaigns = DistributedSupervisor.of(cluster, "campaigns", majority, Campaign::spec);
         var topologies = Topologies.of(cluster, Topology.of("peers", discovery));
-        Router<String> router = Router.byKey(campaigns, Campaign::spec);
+        Router<String> router = campaigns.router();
 
         var http = HttpEndpoint.of(node, new InetSocketAddress(config.host(), Integer.getInteger("http", 8080)))
                 .check("cluster", ReadinessCheck.joined(topologies))

@@ -17,8 +17,10 @@ class PartitionTest implements Setup<Router<String>> {
 
     @Override
     public Router<String> boot(Node node, Cluster cluster) {
-        var campaigns = DistributedSupervisor.start(cluster, "campaigns", Placement.quorum("n1", "n2", "n3"));
-        return Router.byKey(campaigns, Campaign::spec);
+        Placement majority = Placement.quorum("n1", "n2", "n3");
+        var campaigns = DistributedSupervisor.of(cluster, "campaigns", majority, Campaign::spec);
+        node.start(Supervisor.of(Strategy.ONE_FOR_ONE, campaigns));
+        return campaigns.router();
     }
 
     @SimulatedCluster(nodes = 3, seeds = 20)
