@@ -21,12 +21,14 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import org.joda.money.Money;
 
 /// Whoever accepts every suggestion, export after export, has the right books or meets a question without one.
 ///
 /// A year has standing orders, equal gifts of one day, refunds and expenses.
+@Tag("slow")
 class SuggestionsPropertyTest extends FolderFixture {
 
     private static final LocalDateTime START = LocalDateTime.of(2025, 1, 1, 0, 0);
