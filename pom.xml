@@ -55,6 +55,7 @@
     <pando.url>https://pando.invalid/pando</pando.url>
 
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed time stamp in every archive makes two builds of one commit identical. -->
@@ -77,6 +78,8 @@
     <pando.lint>-Xlint:all</pando.lint>
     <!-- House style decides what needs a comment; doclint, whether one is right. -->
     <pando.doclint>all,-missing</pando.doclint>
+    <!-- Many tests provoke warnings. Their logs go to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <pando.test.jvm/>
     <!-- Most test JVMs end before the second compiler and a parallel collector pay off. -->
     <pando.waiting.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</pando.waiting.speed>
@@ -555,7 +558,6 @@
             <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
-            <failOnWarning>true</failOnWarning>
             <!-- No annotation processors; a module that needs one says so. -->
             <proc>none</proc>
             <compilerArgs>
@@ -811,6 +813,17 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <profile>
+      <!-- A later javac may have new warnings, which must not stop a user's build. -->
+      <id>later-jdk</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
     </profile>
 
     <profile>

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// Programs and rights that single tests need besides a JDK.
 ///
 /// Where the environment has `PANDO_REQUIRE_TOOLS`, as in `.ci/run`, a test whose tool is missing
-/// fails. Elsewhere it is skipped, and says so on the console.
+/// fails. Elsewhere it is skipped, and the summary of the build says so.
 public final class Tools {
 
     private static final boolean REQUIRED = System.getenv("PANDO_REQUIRE_TOOLS") != null;
@@ -47,7 +47,6 @@ public final class Tools {
         if (required) {
             fail("PANDO_REQUIRE_TOOLS is set: " + what);
         }
-        System.err.println("SKIPPED: " + what);
         abort(what);
     }
 
