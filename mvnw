@@ -32,10 +32,9 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Pando's own: Maven runs on the JDK that compiles and tests. Without one the build says what is missing.
-if pando_jdk=$("$(dirname "$0")/build/find-jdk" 2>/dev/null); then
-  export JAVA_HOME="$pando_jdk"
-fi
+# Pando's own: Maven runs on the JDK that compiles and tests.
+JAVA_HOME=$("$(dirname "$0")/build/ensure-jdk")
+export JAVA_HOME
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
@@ -180,15 +179,9 @@ verbose "Couldn't find MAVEN_HOME, downloading and installing it ..."
 verbose "Downloading from: $distributionUrl"
 verbose "Downloading to: $TMP_DOWNLOAD_DIR/$distributionUrlName"
 
-# select .zip or .tar.gz
-if ! command -v unzip >/dev/null; then
-  distributionUrl="${distributionUrl%.zip}.tar.gz"
-  distributionUrlName="${distributionUrl##*/}"
-fi
-
 # verbose opt
-__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent __MVNW_QUIET_UNZIP=-q __MVNW_QUIET_TAR=''
-[ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL='' __MVNW_QUIET_UNZIP='' __MVNW_QUIET_TAR=v
+__MVNW_QUIET_WGET=--quiet __MVNW_QUIET_CURL=--silent __MVNW_QUIET_UNZIP=-q
+[ "${MVNW_VERBOSE-}" != true ] || __MVNW_QUIET_WGET='' __MVNW_QUIET_CURL='' __MVNW_QUIET_UNZIP=''
 
 # normalize http auth
 case "${MVNW_PASSWORD:+has-password}" in
@@ -258,7 +251,9 @@ fi
 if command -v unzip >/dev/null; then
   unzip ${__MVNW_QUIET_UNZIP:+"$__MVNW_QUIET_UNZIP"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -d "$TMP_DOWNLOAD_DIR" || die "failed to unzip"
 else
-  tar xzf${__MVNW_QUIET_TAR:+"$__MVNW_QUIET_TAR"} "$TMP_DOWNLOAD_DIR/$distributionUrlName" -C "$TMP_DOWNLOAD_DIR" || die "failed to untar"
+  # Pando's own: the pinned checksum is that of the zip, not of the .tar.gz. jar restores no permissions.
+  (jdk=$(CDPATH='' cd -- "$JAVA_HOME" && pwd) && cd "$TMP_DOWNLOAD_DIR" && "$jdk/bin/jar" xf "$distributionUrlName") || die "failed to unzip"
+  (set +f && chmod +x "$TMP_DOWNLOAD_DIR"/*/bin/mvn*)
 fi
 
 # Find the actual extracted directory name (handles snapshots where filename != directory name)

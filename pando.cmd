@@ -1,6 +1,6 @@
 @echo off
 rem Runs the pando command on a JDK 25 or newer: that of the unpacked archive whose bin folder this is in, or that of a
-rem checkout, which is built first when it is missing.
+rem checkout, which is built first when it is missing or older than its sources.
 setlocal
 set "HERE=%~dp0"
 set "JAR="
@@ -8,6 +8,8 @@ set "JDK="
 
 if defined JAVA_HOME call :try "%JAVA_HOME%"
 for %%J in (java.exe) do if not "%%~$PATH:J"=="" call :try "%%~dp$PATH:J.."
+rem The java of a version manager is a shim, which only the JVM behind it can resolve.
+if not defined JDK for /f "tokens=2,*" %%A in ('java -XshowSettings:properties -version 2^>^&1 ^| findstr /l /c:"java.home"') do call :try "%%B"
 for /d %%D in ("%ProgramFiles%\Java\*" "%ProgramFiles%\Eclipse Adoptium\*" "%ProgramFiles%\Zulu\*" "%USERPROFILE%\.jdks\*") do call :try "%%~D"
 if not defined JDK (
     echo pando: no JDK 25 or newer found ^(looked in JAVA_HOME, PATH, Program Files and .jdks^): install one, for example Temurin 25, and set JAVA_HOME to it 1>&2
@@ -26,10 +28,17 @@ if "%~1"=="chaos" set "MODULE=dev\proof"
 if "%~1"=="bench" set "MODULE=dev\bench"
 for %%M in ("%MODULE%") do set "NAME=%%~nM"
 
-rem Sources are not compared with the jar here: after a change, run mvnw package -pl MODULE -am.
 call :jar "%HERE%%MODULE%\target\pando-%NAME%-*.jar"
-if defined JAR goto :run
-echo pando: compiling %MODULE% and the modules that it needs with %JDK%, once 1>&2
+if not defined JAR goto :build
+"%JDK%\bin\java.exe" -XX:TieredStopAtLevel=1 "%HERE%build\UpToDate.java" "%HERE%." "%MODULE%"
+if not errorlevel 1 goto :run
+
+:build
+rem The stamp has the time at which the build began.
+set "STAMP=%HERE%%MODULE%\target\pando.built"
+if not exist "%HERE%%MODULE%\target" mkdir "%HERE%%MODULE%\target"
+echo built>"%STAMP%.new"
+echo pando: compiling %MODULE% and the modules that it needs with %JDK% 1>&2
 set "JAVA_HOME=%JDK%"
 pushd "%HERE%"
 call mvnw.cmd -q -B -Dmaven.test.skip=true package -pl :pando-%NAME% -am 1>&2
@@ -39,6 +48,7 @@ if errorlevel 1 (
     exit /b 1
 )
 popd
+move /y "%STAMP%.new" "%STAMP%" >nul
 call :jar "%HERE%%MODULE%\target\pando-%NAME%-*.jar"
 
 :run
