@@ -50,6 +50,9 @@ public final class Ledger implements AutoCloseable {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
+    /// A SQLite file that lets no write through for this long is stuck, and needs an operator.
+    private static final Duration BUSY_FILE_TIMEOUT = Duration.ofMinutes(1);
+
     /// Local to the transaction, so that they reach no other client of PgBouncer.
     private static final String POSTGRES_TIMEOUTS =
             "set local lock_timeout = '2s'; set local idle_in_transaction_session_timeout = '5s'";
@@ -425,8 +428,20 @@ public final class Ledger implements AutoCloseable {
 
     /// Whether the database has been silent or unable to write for as long as an operation waits for it
     /// ([LedgerConfig#timeout]). Returns at once, and starts a probe if nothing is being recorded.
+    ///
+    /// A SQLite file that is only locked or slow has at least a minute.
     public boolean isCutOff() {
-        return writer.silence().compareTo(extended(config.timeout())) >= 0;
+        Duration silence = writer.silence();
+        return silence.compareTo(extended(config.timeout())) >= 0
+                && (!isHealthyFile() || silence.compareTo(BUSY_FILE_TIMEOUT) >= 0);
+    }
+
+    /// Whether the ledger is a SQLite file without an error. It may be busy, but then it is so for all of its nodes.
+    boolean isHealthyFile() {
+        return config.isSqlite()
+                && outageCause()
+                        .map(cause -> cause.contains("another connection has kept"))
+                        .orElse(true);
     }
 
     /// The database's or driver's message that explains why the ledger [is cut off][#isCutOff]; empty if the

@@ -27,10 +27,13 @@ record LedgerWatchdog(Name supervisor, String workers) implements GenServer<Ledg
 
     record Look() implements Cast {}
 
-    /// Whether a node has a ledger and cannot reach it.
+    /// Whether a node has a ledger and cannot reach it. A failover does not help with a busy file.
     static boolean isCutOff(Node node) {
-        return node.resources().has(Ledger.class)
-                && node.resources().get(Ledger.class).isCutOff();
+        if (!node.resources().has(Ledger.class)) {
+            return false;
+        }
+        Ledger ledger = node.resources().get(Ledger.class);
+        return ledger.isCutOff() && !ledger.isHealthyFile();
     }
 
     ChildSpec childSpec() {
