@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ public final class DonationImport {
     private final AtomicLong refused = new AtomicLong();
     private final AtomicLong different = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
+    private volatile long lastReceiptNanos;
     private volatile boolean stopped;
 
     /// How far an import has come.
@@ -57,11 +59,13 @@ public final class DonationImport {
     }
 
     /// @param targets the nodes that have a router at present; asked for each donation
-    /// @param timeout how long a donation is retried before it counts as failed
+    /// @param timeout how long a donation is retried before it counts as failed. Each receipt for another donation
+    ///     restarts this time, so a slow cluster fails none
     public DonationImport(Node node, Supplier<List<NodeName>> targets, Duration timeout) {
         this.node = node;
         this.targets = targets;
         this.timeout = timeout;
+        this.lastReceiptNanos = now();
     }
 
     /// Sends all donations and waits until each has met its end.
@@ -70,6 +74,14 @@ public final class DonationImport {
     ///     after the donations under way, and is thrown here
     /// @throws InterruptedException when the waiting thread is interrupted; donations under way go on
     public Progress run(Iterator<Donation> donations, String source) throws InterruptedException {
+        return run(donations, source, _ -> {});
+    }
+
+    /// As [#run(Iterator, String)], and reports each donation that the ledger has confirmed.
+    ///
+    /// @param receipts is called by many threads at once; an exception of it ends the import, and is thrown here
+    public Progress run(Iterator<Donation> donations, String source, Consumer<Receipt> receipts)
+            throws InterruptedException {
         CountDownLatch finished = new CountDownLatch(UNDER_WAY);
         Source shared = new Source(donations);
         for (int i = 0; i < UNDER_WAY; i++) {
@@ -77,9 +89,11 @@ public final class DonationImport {
                 try {
                     Optional<Donation> next = shared.next();
                     while (next.isPresent() && !stopped) {
-                        send(next.get(), source);
+                        send(next.get(), source).ifPresent(receipts);
                         next = shared.next();
                     }
+                } catch (RuntimeException e) {
+                    shared.fail(e);
                 } finally {
                     finished.countDown();
                 }
@@ -100,18 +114,22 @@ public final class DonationImport {
         return new Progress(recorded.get(), refused.get(), different.get(), failed.get());
     }
 
-    private void send(Donation donation, String source) {
-        long deadline = node.host().clock().nanos() + timeout.toNanos();
+    private long now() {
+        return node.host().clock().nanos();
+    }
+
+    private Optional<Receipt> send(Donation donation, String source) {
+        long start = now();
         String why = "no node has a router";
         Optional<NodeName> target = bestTarget(donation);
-        while (node.host().clock().nanos() - deadline < 0) {
+        while (Math.min(now() - start, now() - lastReceiptNanos) < timeout.toNanos()) {
             if (target.isPresent()) {
                 try {
                     var route = new DonationRouter.Route(donation, source, ROUTE);
                     switch (Self.call(DonationRouter.NAME.on(target.get()), route, ROUTE.plus(GRACE))) {
                         case Receipt receipt -> {
                             count(receipt);
-                            return;
+                            return Optional.of(receipt);
                         }
                         case DonationRouter.Unrouted(String _, var reason) -> why = reason.describe();
                     }
@@ -120,16 +138,18 @@ public final class DonationImport {
                 }
             }
             if (stopped) {
-                return;
+                return Optional.empty();
             }
             Self.sleep(PAUSE);
             target = nextTarget();
         }
         failed.incrementAndGet();
         log.error("donation {} could not be recorded: {}", donation.id(), why);
+        return Optional.empty();
     }
 
     private void count(Receipt receipt) {
+        lastReceiptNanos = now();
         (receipt.recorded() ? recorded : refused).incrementAndGet();
         if (!receipt.sameContent()) {
             different.incrementAndGet();
@@ -164,9 +184,13 @@ public final class DonationImport {
             try {
                 return failure.isEmpty() && donations.hasNext() ? Optional.of(donations.next()) : Optional.empty();
             } catch (RuntimeException e) {
-                failure = Optional.of(e);
+                fail(e);
                 return Optional.empty();
             }
+        }
+
+        synchronized void fail(RuntimeException e) {
+            failure = Optional.of(e);
         }
 
         synchronized void rethrow() {

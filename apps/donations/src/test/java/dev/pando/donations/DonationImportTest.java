@@ -27,8 +27,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -165,6 +167,43 @@ class DonationImportTest {
 
             assertThat(done).isEqualTo(new Progress(rows, 0, 0, 0));
             assertThat(most).hasValue(DonationImport.UNDER_WAY);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aDonationTimesOutOnlyWhileNoOtherGetsAReceipt() throws InterruptedException {
+        try (Node node = Node.start("alpha", DonationProtocols.all())) {
+            List<Donation> donations = SampleDonations.stream(8).toList();
+            List<String> accepted = donations.stream().skip(1).map(Donation::id).toList();
+            Set<String> confirmed = ConcurrentHashMap.newKeySet();
+            node.start(new SlowRouter(accepted), DonationRouter.NAME);
+
+            Progress done = new DonationImport(node, () -> List.of(node.name()), Duration.ofSeconds(5))
+                    .run(donations.iterator(), "test", receipt -> confirmed.add(receipt.donationId()));
+
+            assertThat(done).isEqualTo(new Progress(7, 0, 0, 1));
+            assertThat(confirmed).hasSameElementsAs(accepted);
+        }
+    }
+
+    /// A router that accepts one more of some donations each second. Its state is the time of its start.
+    private record SlowRouter(List<String> ids) implements GenServer<DonationRouter.Message, Long> {
+        @Override
+        public Long init() {
+            return Self.node().host().clock().nanos();
+        }
+
+        @Override
+        public Step<Long> handle(DonationRouter.Message message, Long start) {
+            var route = (DonationRouter.Route) message;
+            String id = route.donation().id();
+            long seconds =
+                    Duration.ofNanos(Self.node().host().clock().nanos() - start).toSeconds();
+            DonationRouter.Routed answer = ids.stream().limit(seconds).anyMatch(id::equals)
+                    ? new Receipt(id, route.donation().amount(), true, true)
+                    : new DonationRouter.Unrouted(id, ExitReason.shutdown());
+            return Step.reply(route, answer, start);
         }
     }
 

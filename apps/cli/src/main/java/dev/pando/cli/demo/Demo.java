@@ -36,11 +36,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class Demo implements AutoCloseable {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(15);
 
     /// The node to kill.
     enum Victim {
@@ -68,10 +66,11 @@ final class Demo implements AutoCloseable {
     private final boolean keep;
     private final Victim victim;
     private final Duration timeout;
-    private final String logLevel;
+    private final DemoLog log;
     private final Consumer<String> progress;
     private final Deque<AutoCloseable> closeables = new ArrayDeque<>();
     private final List<NodeProcess> processes = new ArrayList<>();
+    private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
     private final Thread shutdown = new Thread(this::killAll, "pando-demo-shutdown");
 
     private @Nullable World world;
@@ -90,7 +89,7 @@ final class Demo implements AutoCloseable {
             Optional<Long> recoveredMillis) {}
 
     /// @param keep whether each node shows the cluster on a web page
-    /// @param timeout how long to wait for a missing donation or worker before it counts as lost
+    /// @param timeout how long to wait for donations or workers while none arrives
     Demo(
             DemoProfile profile,
             int size,
@@ -98,7 +97,7 @@ final class Demo implements AutoCloseable {
             boolean keep,
             Victim victim,
             Duration timeout,
-            String logLevel,
+            DemoLog log,
             Consumer<String> progress) {
         this.profile = profile;
         this.size = size;
@@ -106,7 +105,7 @@ final class Demo implements AutoCloseable {
         this.keep = keep;
         this.victim = victim;
         this.timeout = timeout;
-        this.logLevel = logLevel;
+        this.log = log;
         this.progress = progress;
     }
 
@@ -140,18 +139,21 @@ final class Demo implements AutoCloseable {
                 0,
                 takeOver);
         for (int i = 0; i < size; i++) {
-            processes.add(NodeProcess.start(own.of(i + 1, ports.get(i), keep ? pages.get(i) : 0), logLevel));
+            processes.add(NodeProcess.start(own.of(i + 1, ports.get(i), keep ? pages.get(i) : 0), log));
         }
         for (NodeProcess process : processes) {
             // A node that does not find the others in time says so itself.
-            process.awaitReady(START_TIMEOUT.multipliedBy(2));
+            process.awaitReady(START_TIMEOUT.multipliedBy(size + 1L));
         }
         Node node = keep(Node.start(own.name(), DonationProtocols.all()));
         world = new World(
                 ledger,
                 node,
                 own.join(node, cluster -> keep ? List.of(Console.of(cluster).childSpec()) : List.of()));
-        await("the nodes to find each other", START_TIMEOUT, this::allKnowEachOther);
+        if (!new ProgressWait(START_TIMEOUT).finishes(this::unreadyNodes)) {
+            throw new IllegalStateException(
+                    "the nodes have not found each other within " + START_TIMEOUT.toSeconds() + " s");
+        }
         progress.accept(String.format(
                 Locale.ROOT,
                 "%s up, and this process joins the cluster as one more node, %s; the ledger is at %s",
@@ -171,11 +173,12 @@ final class Demo implements AutoCloseable {
                 .map(process -> HttpOptions.page(NodeSettings.page(process.http())));
     }
 
-    private boolean allKnowEachOther() {
+    private long unreadyNodes() {
         return processes.stream()
                 .map(NodeProcess::name)
-                .allMatch(name -> world().cluster().nodes().contains(name)
-                        && ask(name, new DonationRouter.Ready(size)).orElse(false));
+                .filter(name -> !world().cluster().nodes().contains(name)
+                        || !ask(name, new DonationRouter.Ready(size)).orElse(false))
+                .count();
     }
 
     /// The reply of a node's router; empty if the call fails.
@@ -203,6 +206,10 @@ final class Demo implements AutoCloseable {
         Iterator<dev.pando.donations.Donation> counted = new Iterator<>() {
             @Override
             public boolean hasNext() {
+                if (imports.progress().failed() > 0) {
+                    // The cluster has stalled, and each further donation would wait for the timeout too.
+                    return false;
+                }
                 if (due.get() && imports.progress().done() >= killAt.getAsLong()) {
                     due.set(false);
                     Thread.ofVirtual().start(() -> killInto(kill, imports));
@@ -215,16 +222,20 @@ final class Demo implements AutoCloseable {
                 return donations.next();
             }
         };
-        DonationImport.Progress done = imports.run(counted, source);
-        if (due.get()) {
+        DonationImport.Progress done = imports.run(counted, source, receipt -> confirmed.add(receipt.donationId()));
+        if (due.get() && done.failed() == 0) {
+            due.set(false);
             // They were too few to be half-way at any time. Their workers are to outlive a node all the same.
             killInto(kill, imports);
         }
-        Optional<Killed> killed = killAt.isPresent() ? result(kill) : Optional.empty();
+        Optional<Killed> killed = killAt.isPresent() && !due.get() ? Optional.of(result(kill)) : Optional.empty();
         donations.forEachRemaining(_ -> {});
         progress.accept(String.format(
-                Locale.ROOT, "%d of %d donations are done, looking for what is lost", done.done(), donations.in()));
-        return inspect(donations, source, done, killAt, killed, rowsBefore, start);
+                Locale.ROOT,
+                "%d of %d donations are confirmed; checking the ledger and the workers",
+                done.recorded() + done.refused(),
+                donations.in()));
+        return inspect(donations, source, done, killed, rowsBefore, start);
     }
 
     private static List<NodeName> alive(World running) {
@@ -273,11 +284,11 @@ final class Demo implements AutoCloseable {
                 size,
                 world().node().name()));
         boolean last = processes.size() == 1;
-        Optional<Long> recovered = !last && await(timeout, () -> isRecovered(running, chosen.name()))
+        Optional<Long> recovered = !last && new ProgressWait(timeout).finishes(() -> unrecovered(chosen.name()))
                 ? Optional.of(System.nanoTime())
                 : Optional.empty();
         if (last) {
-            await(timeout, detected::isDone);
+            new ProgressWait(timeout).finishes(() -> detected.isDone() ? 0L : 1L);
             imports.stop();
         }
         return new Killed(
@@ -290,13 +301,14 @@ final class Demo implements AutoCloseable {
                 recovered.map(at -> millis(at - killed)));
     }
 
-    /// Whether every survivor says that the workers which were on the lost node run again.
-    private boolean isRecovered(World running, NodeName lost) {
-        return !running.cluster().nodes().contains(lost)
-                && survivors(Optional.of(lost)).stream()
-                        .allMatch(node -> ask(node, new DonationRouter.Missing(lost))
-                                .filter(missing -> missing == 0)
-                                .isPresent());
+    /// Sums the workers of the lost node that each survivor still misses. An unknown number counts as the largest.
+    private long unrecovered(NodeName lost) {
+        if (world().cluster().nodes().contains(lost)) {
+            return Long.MAX_VALUE;
+        }
+        return survivors(Optional.of(lost)).stream()
+                .mapToLong(node -> ask(node, new DonationRouter.Missing(lost)).orElse(Integer.MAX_VALUE))
+                .sum();
     }
 
     private List<NodeName> survivors(Optional<NodeName> killed) {
@@ -306,11 +318,10 @@ final class Demo implements AutoCloseable {
                 .toList();
     }
 
-    private Optional<Killed> result(CompletableFuture<Killed> kill) throws InterruptedException {
+    /// Needs no timeout, since each wait of the kill has one.
+    private static Killed result(CompletableFuture<Killed> kill) throws InterruptedException {
         try {
-            return Optional.of(kill.get(timeout.toSeconds() * 2, TimeUnit.SECONDS));
-        } catch (TimeoutException e) {
-            return Optional.empty();
+            return kill.get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the kill failed: " + e.getCause(), e);
         }
@@ -322,37 +333,32 @@ final class Demo implements AutoCloseable {
             Donations donations,
             String source,
             DonationImport.Progress done,
-            OptionalLong killAt,
             Optional<Killed> killed,
             long rowsBefore,
             long start)
             throws InterruptedException {
         World running = world();
         List<NodeName> survivors = survivors(killed.map(Killed::node));
-        Set<String> ids = donations.ids();
+
         boolean available = !survivors.isEmpty();
-        if (available) {
-            await(timeout, () -> census(ids, survivors).isSound());
-        }
-        Census census = census(ids, survivors);
+        Census census = available
+                ? new ProgressWait(timeout).poll(() -> census(confirmed, survivors), Census::faults)
+                : census(confirmed, survivors);
         LedgerReport ledger = running.ledger().report(source);
-        long lost = running.ledger().missing(ids).size();
-        List<String> faults = new ArrayList<>();
+        var confirmations =
+                Confirmations.of(donations.ids(), confirmed, running.ledger().missing(confirmed));
+
+        List<String> faults = new ArrayList<>(confirmations.faults(available));
         check(faults, ledger.doubled().isEmpty(), ledger.doubled().size() + " donations are in the ledger twice");
         check(faults, done.different() == 0, done.different() + " ids are in the ledger with other content");
         if (available) {
-            check(
-                    faults,
-                    killAt.isEmpty() || killed.isPresent(),
-                    "the kill took longer than " + timeout.toSeconds() * 2 + " s");
-            check(faults, lost == 0, lost + " donations are not in the ledger");
-            check(faults, done.failed() == 0, done.failed() + " donations were given up");
+
             check(faults, census.missing() == 0, census.missing() + " donations have no live worker");
             check(faults, census.doubled() == 0, census.doubled() + " donations have more than one live worker");
             check(
                     faults,
                     killed.filter(kill -> kill.recoveredMillis().isEmpty()).isEmpty(),
-                    "the workers of the killed node did not come back within " + timeout.toSeconds() + " s");
+                    "the workers of the killed node made no progress in coming back for " + timeout.toSeconds() + " s");
         }
         return new DemoReport(
                 new DemoReport.Profile(profile.toString(), profile.setup(), profile.promise()),
@@ -361,10 +367,11 @@ final class Demo implements AutoCloseable {
                 running.ledger().report().rows() - rowsBefore,
                 done.refused(),
                 donations.rejected(),
-                lost,
+                confirmations.lost(),
+                confirmations.unconfirmed(),
                 ledger.doubled().size(),
                 totals(ledger),
-                new DemoReport.Workers(ids.size(), census.missing(), census.doubled()),
+                new DemoReport.Workers(confirmed.size(), census.missing(), census.doubled()),
                 nodes(running, census, killed),
                 killed.map(kill -> new DemoReport.Kill(
                         kill.node().toString(),
@@ -384,8 +391,8 @@ final class Demo implements AutoCloseable {
 
     /// The workers that the live nodes report.
     private record Census(long missing, long doubled, Map<String, Long> byNode) {
-        boolean isSound() {
-            return missing == 0 && doubled == 0;
+        long faults() {
+            return missing + doubled;
         }
     }
 
@@ -445,29 +452,6 @@ final class Demo implements AutoCloseable {
             throw new IllegalStateException("start first");
         }
         return started;
-    }
-
-    private void await(String what, Duration limit, BooleanSupplier condition) {
-        try {
-            if (await(limit, condition)) {
-                return;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        throw new IllegalStateException("waited " + limit.toSeconds() + " s for " + what + ", in vain");
-    }
-
-    /// Asks again and again, since the answers come from other processes.
-    private static boolean await(Duration limit, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline >= 0) {
-                return false;
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
-        return true;
     }
 
     private static long millis(long nanos) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.pando.cli.Subcommand;
 import dev.pando.cli.UsageException;
+import dev.pando.cli.imports.ReadingOptions;
 import dev.pando.donations.LedgerException;
 import dev.pando.donations.SampleDonations;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -22,9 +24,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -33,12 +37,12 @@ import picocli.CommandLine.Spec;
         name = "demo",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = {
-            "Processes donations on several nodes of this machine, kills one of them half-way, and shows that nothing"
-                    + " was lost and nothing recorded twice.",
-            "With --split, three donation centres go on through a network partition instead.",
-            "Exits with 0 when each donation was recorded once, with 1 when not, with 2 when something given cannot be"
-                    + " used, with 3 when no node is left to process the rest."
+        customSynopsis = "pando demo [OPTIONS]",
+        modelTransformer = DemoCommand.ShortHelp.class,
+        description = "Kills a node while it processes donations, and shows that none is lost.",
+        footer = {
+            "--input takes the reading options of the import: see pando import --help.",
+            "Exit code: 0 if sound, 1 if not, 2 for bad input, 3 if no node is left."
         })
 public final class DemoCommand implements Subcommand, Callable<Integer> {
 
@@ -48,23 +52,13 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
     private static final int INTERRUPTED = 130;
     private static final Set<String> SPLIT_OPTIONS = Set.of("--split", "--keep", "--json", "--verbose", "--live");
 
-    @Option(
-            names = "--split",
-            description = "Three centres take donations, lose each other and the ledger, go on, and reconcile their"
-                    + " books. Combines with --keep, --json and --verbose only.")
+    @Option(names = "--split", description = "Takes three centres through a partition instead.")
     boolean split;
 
     @Option(names = "--live", hidden = true, description = "Draws the live view of --split also into a pipe.")
     boolean live;
 
-    @Option(
-            names = "--profile",
-            paramLabel = "PROFILE",
-            description = {
-                "How the nodes are put together: ${COMPLETION-CANDIDATES}. Default: horde.",
-                "single: one node. manual: nodes connected by hand, and names that a majority grants. global: the same,"
-                        + " and nodes find each other. horde: replicated names and supervision."
-            })
+    @Option(names = "--profile", paramLabel = "PROFILE", description = "${COMPLETION-CANDIDATES}. Default: horde.")
     DemoProfile profile = DemoProfile.HORDE;
 
     @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, up to 9. Default: 3.")
@@ -74,24 +68,17 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
     @Mixin
     ImportOptions imports = new ImportOptions();
 
-    @Option(
-            names = "--ledger",
-            paramLabel = "FOLDER",
-            description = "Keeps the ledger in this folder, for the next run. Default: in memory.")
+    @Option(names = "--ledger", paramLabel = "FOLDER", description = "Keeps the ledger there. Default: temporary.")
     @Nullable
     Path ledger;
 
-    @Option(names = "--force", description = "Adds the demo's donations also to a ledger that has other ones.")
+    @Option(names = "--force", description = "Also accepts a ledger that has other donations.")
     boolean force;
 
-    @Option(
-            names = "--resume",
-            description = "Goes on with the ledger of a run after which no node was left, and kills none.")
+    @Option(names = "--resume", description = "Continues a run that left no node, and kills none.")
     boolean resume;
 
-    @Option(
-            names = "--keep",
-            description = "Keeps the nodes running until Ctrl-C, and prints the address of a page that shows them.")
+    @Option(names = "--keep", description = "Keeps the nodes and their console until Ctrl-C.")
     boolean keep;
 
     @Option(names = "--json", description = "Prints the report as JSON.")
@@ -110,8 +97,8 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
     @Option(
             names = {"--timeout", "--patience"},
             hidden = true,
-            description = "Seconds to wait for missing donations and workers.")
-    int timeout = 30;
+            description = "Seconds to wait without progress.")
+    int timeout = 90;
 
     @Option(
             names = "--count",
@@ -122,6 +109,23 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
+
+    /// Leaves the import's options out of the help, which then fits one screen.
+    static final class ShortHelp implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            Set<String> reading = CommandSpec.forAnnotatedObject(new ReadingOptions())
+                    .optionsMap()
+                    .keySet();
+            List<OptionSpec> own = command.options().stream()
+                    .filter(option -> !option.hidden() && !reading.contains(option.longestName()))
+                    .toList();
+            command.usageMessage()
+                    .sectionMap()
+                    .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> help.optionListExcludingGroups(own));
+            return command;
+        }
+    }
 
     @Override
     public Integer call() throws Exception {
@@ -177,15 +181,9 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
         try (Donations donations = imports.inputs.isEmpty()
                         ? Donations.sample(count)
                         : Donations.ofFiles(imports, spec, err::println);
+                DemoLog log = new DemoLog(verbose, err::println);
                 Demo demo = new Demo(
-                        profile,
-                        size,
-                        !noTakeOver,
-                        keep,
-                        victim,
-                        Duration.ofSeconds(timeout),
-                        verbose ? "INFO" : "WARN",
-                        err::println)) {
+                        profile, size, !noTakeOver, keep, victim, Duration.ofSeconds(timeout), log, err::println)) {
             try {
                 demo.start(ledger, open -> {
                     if (!force) {
@@ -213,6 +211,7 @@ public final class DemoCommand implements Subcommand, Callable<Integer> {
             if (!report.isSound()) {
                 return 1;
             }
+            log.discard();
             if (!report.available()) {
                 err.println("unavailable until restart; "
                         + (ledger == null

@@ -39,6 +39,9 @@ public final class DemoNode implements Subcommand, Callable<Integer> {
     private static final int CONNECTIONS = 4;
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
+    /// A worker ends when its write times out. It rather waits, and leaves the decision to give up to the demo.
+    private static final Duration LEDGER_TIMEOUT = Duration.ofMinutes(10);
+
     /// Short, so that the names of the killed node are free soon.
     private static final Duration LEASE = Duration.ofSeconds(3);
 
@@ -47,7 +50,9 @@ public final class DemoNode implements Subcommand, Callable<Integer> {
         BufferedReader parent = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         NodeSettings settings = new ObjectMapper().readValue(parent.readLine(), NodeSettings.class);
         Cluster cluster = start(settings);
-        if (!cluster.awaitMembers(settings.members(), START_TIMEOUT)) {
+        if (!new ProgressWait(START_TIMEOUT)
+                .finishes(() ->
+                        Math.max(0, settings.members() - 1L - cluster.nodes().size()))) {
             throw new IllegalStateException(
                     settings.name() + " found only " + cluster.nodes() + " in " + START_TIMEOUT);
         }
@@ -62,7 +67,8 @@ public final class DemoNode implements Subcommand, Callable<Integer> {
     private static Cluster start(NodeSettings settings) {
         Ledger ledger =
                 Ledger.open(LedgerConfig.of(settings.ledgerUrl(), settings.ledgerUser(), settings.ledgerPassword())
-                        .connections(CONNECTIONS));
+                        .connections(CONNECTIONS)
+                        .timeout(LEDGER_TIMEOUT));
         Node node = Node.start(settings.name(), DonationProtocols.all(), Resources.of(ledger));
         return settings.join(node, cluster -> {
             Workers workers = workers(cluster, settings);

@@ -12,8 +12,8 @@ import java.util.Optional;
 /// @param refusedDuplicates attempts that the ledger refused because it had the donation: imported earlier, or sent
 ///     again because the answer was lost with a node
 /// @param rejected rows of the input that are no donations
-/// @param lost donations of the input that are not in the ledger now; when nobody is left to process them they wait
-///     for a restart
+/// @param lost donations that were confirmed, but are missing from the ledger
+/// @param unconfirmed donations that were never confirmed; when no node is left, they wait for a restart
 /// @param doubled donations that are in the ledger more than once
 record DemoReport(
         Profile profile,
@@ -23,6 +23,7 @@ record DemoReport(
         long refusedDuplicates,
         long rejected,
         long lost,
+        long unconfirmed,
         long doubled,
         List<Total> totals,
         Workers workers,
@@ -55,7 +56,7 @@ record DemoReport(
             Optional<Long> detectedMillis,
             Optional<Long> recoveredMillis) {}
 
-    /// Whether all that can hold does: when no node is left, that nothing was recorded twice.
+    /// Whether all that can hold does: when no node is left, that nothing was lost or recorded twice.
     boolean isSound() {
         return faults.isEmpty();
     }

@@ -16,7 +16,8 @@ final class DemoText {
         line(out, "recorded            %,12d", report.recorded());
         line(out, "refused duplicates  %,12d", report.refusedDuplicates());
         line(out, "rejected rows       %,12d", report.rejected());
-        line(out, "%-19s %,12d", report.available() ? "lost" : "not recorded yet", report.lost());
+        line(out, "never confirmed     %,12d", report.unconfirmed());
+        line(out, "lost                %,12d", report.lost());
         line(out, "doubled             %,12d", report.doubled());
         out.println();
         line(out, "%-8s %12s %24s %24s", "currency", "rows", "amount", "zakat");

@@ -12,10 +12,7 @@ final class ImportOptions {
     /// The source of the invented donations.
     static final String SAMPLE = "sample";
 
-    @Option(
-            names = "--input",
-            paramLabel = "FILE",
-            description = "CSV file of donations; may be given several times. Default: a sample of 20,000.")
+    @Option(names = "--input", paramLabel = "FILE", description = "A file of donations; repeatable. Default: a sample.")
     List<Path> inputs = List.of();
 
     @Mixin

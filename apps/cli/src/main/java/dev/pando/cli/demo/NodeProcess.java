@@ -31,11 +31,10 @@ final class NodeProcess implements AutoCloseable {
         this.output = process.inputReader(StandardCharsets.UTF_8);
     }
 
-    /// Starts a node with the JDK and the class path of this process. Its log goes to this process's standard
-    /// error.
-    static NodeProcess start(NodeSettings settings, String logLevel) throws IOException {
-        Process process = new ProcessBuilder(NodeJvm.command(settings.name(), logLevel, "demo-node"))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
+    /// Starts a node with the JDK and the class path of this process.
+    static NodeProcess start(NodeSettings settings, DemoLog log) throws IOException {
+        Process process = new ProcessBuilder(NodeJvm.command(settings.name(), log.level(), "demo-node"))
+                .redirectError(log.redirect())
                 .start();
         OutputStream input = process.getOutputStream();
         input.write((new ObjectMapper().writeValueAsString(settings) + "\n").getBytes(StandardCharsets.UTF_8));
@@ -63,13 +62,13 @@ final class NodeProcess implements AutoCloseable {
 
     /// Waits until the node has found the others.
     ///
-    /// @throws IllegalStateException when it takes longer, or ends instead; it has said why on standard error
+    /// @throws IllegalStateException when it takes longer, or ends instead; it has said why in its log
     void awaitReady(Duration limit) throws InterruptedException {
         FutureTask<String> line = new FutureTask<>(output::readLine);
         Thread.ofVirtual().start(line);
         try {
             if (!DemoNode.READY.equals(line.get(limit.toSeconds(), TimeUnit.SECONDS))) {
-                throw new IllegalStateException(name + " did not start; see above");
+                throw new IllegalStateException(name + " did not start; see its log");
             }
         } catch (TimeoutException | ExecutionException e) {
             throw new IllegalStateException(name + " did not start within " + limit.toSeconds() + " seconds", e);

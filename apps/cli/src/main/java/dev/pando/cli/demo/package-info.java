@@ -2,7 +2,7 @@
 ///
 /// - The nodes: `NodeProcess` starts a `DemoNode` in a JVM of its own, with `NodeSettings` and a `DemoProfile`.
 /// - The input: `Donations` and `ImportOptions`.
-/// - The result: `DemoReport` and `DemoText`.
+/// - The result: `Confirmations`, `DemoReport` and `DemoText`, and after a failure the `DemoLog`.
 ///
 /// `pando demo --split`: three centres go on through a network partition. Start with `SplitDemo`.
 ///

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.cli.Invocation;
 import dev.pando.cli.Main;
+import dev.pando.sql.SqliteDatabase;
 import dev.pando.tools.Command;
+import dev.pando.tools.Poll;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -52,6 +54,36 @@ class DemoIT {
 
         assertSound(outcome);
         assertThat(outcome.json().at("/kill/coordinator").asBoolean()).isFalse();
+    }
+
+    @Tag("thorough")
+    @Test
+    void aStalledLedgerFailsTheDemoWithoutLossesOrLogLines() throws Exception {
+        Path output = folder.resolve("output");
+        Process demo = Command.sqliteJvm("-Djava.io.tmpdir=" + folder)
+                .mainClass(Main.class, "demo", "--timeout", "8", "--ledger", folder.resolve("ledger"))
+                .start(output);
+        try {
+            Poll.until(
+                    "the start",
+                    Duration.ofMinutes(2),
+                    () -> Files.readString(output).contains("nodes are up"));
+            try (var lock =
+                    SqliteDatabase.at(folder.resolve("ledger/ledger.db")).getConnection()) {
+                lock.setAutoCommit(false);
+                SqliteDatabase.beginWrite(lock, Duration.ofMinutes(1));
+                assertThat(demo.waitFor(Duration.ofMinutes(2))).isTrue();
+            }
+        } finally {
+            demo.destroyForcibly();
+        }
+
+        assertThat(demo.exitValue()).isEqualTo(1);
+        assertThat(output)
+                .content()
+                .containsPattern("lost +0")
+                .contains("were never confirmed", "the log of the nodes is in")
+                .doesNotContain("WARN", "ERROR");
     }
 
     /// Moving from one profile to the next is configuration: what comes out is the same.
@@ -111,7 +143,7 @@ class DemoIT {
     @Tag("thorough")
     @Test
     void theDemonstrationFailsWhenNobodyTakesOver() throws IOException {
-        Invocation outcome = pando("demo", "--json", "--count", "600", "--timeout", "5", "--no-take-over");
+        Invocation outcome = pando("demo", "--json", "--count", "600", "--timeout", "20", "--no-take-over");
 
         assertThat(outcome.exit()).isEqualTo(1);
         assertThat(outcome.json().at("/workers/missing").asLong()).isPositive();
