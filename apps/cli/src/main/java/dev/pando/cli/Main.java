@@ -9,6 +9,7 @@ import java.util.ServiceLoader;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Spec;
         versionProvider = Main.Version.class,
         mixinStandardHelpOptions = true,
         description = "OTP for the JVM.",
-        subcommands = GenerateCompletion.class)
+        subcommands = {HelpCommand.class, GenerateCompletion.class})
 public final class Main implements Runnable {
 
     @Spec

@@ -3,6 +3,8 @@ package dev.pando.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.tools.Command;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -11,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /// What users meet before a command runs: the launcher, the image and the help.
@@ -33,6 +37,30 @@ class LauncherTest {
                 .singleElement()
                 .asString()
                 .contains("jdk.localedata", "jdk.charsets");
+    }
+
+    @Test
+    void helpIsACommand() {
+        assertThat(Invocation.pando("help")).isEqualTo(Invocation.pando("--help"));
+    }
+
+    @Test
+    void theHelpOfTheDemoFitsOneScreen() {
+        String help = Invocation.pando("help", "demo").out();
+
+        assertThat(help).contains("--input=FILE", "pando import --help");
+        assertThat(help.lines()).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"serve", "node"})
+    void aTakenPortIsOneMessageThatNamesTheOption(String command) throws Exception {
+        try (var taken = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + taken.getLocalPort();
+
+            assertThat(Invocation.refused(command, "--name", "a", "--http", address))
+                    .contains("cannot listen on " + address, "--http HOST:PORT");
+        }
     }
 
     /// A list of commands shows only the first paragraph of each description.

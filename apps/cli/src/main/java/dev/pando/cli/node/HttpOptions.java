@@ -20,7 +20,9 @@ import dev.pando.observer.http.HttpEndpoint;
 import dev.pando.observer.http.Metrics;
 import dev.pando.observer.http.ReadinessCheck;
 import dev.pando.observer.http.Tokens;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,9 +66,9 @@ public final class HttpOptions {
         return place(file).isPresent();
     }
 
-    /// @throws UsageException when it is no address
+    /// @throws UsageException when it is no address, or the port is taken
     void check(NodeFile file) {
-        place(file).ifPresent(HttpOptions::address);
+        place(file).ifPresent(HttpOptions::requireFree);
         tokens(file);
         monitor(file);
     }
@@ -96,6 +98,18 @@ public final class HttpOptions {
             throw given.refused(place.host() + " is unknown; give an address of this machine, such as 127.0.0.1");
         }
         return address;
+    }
+
+    /// Tries the address before a node opens its files, joins a cluster, or logs the crash of its server.
+    ///
+    /// @throws UsageException when the port is taken, or the address is not of this machine
+    public static void requireFree(Given<String> given) {
+        try (var socket = new ServerSocket()) {
+            socket.bind(address(given));
+        } catch (IOException e) {
+            throw given.refused("cannot listen on " + given.value() + " (" + e.getMessage()
+                    + "). Pass a free port of this machine with --http HOST:PORT");
+        }
     }
 
     /// Starts the console, which other nodes ask about this one, and the HTTP server if there is to be one. Both are

@@ -154,6 +154,7 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                 journal.config(file, placement.required().isPresent());
         Optional<String> region = Optional.ofNullable(member.labels(file).get("region"));
         PrintWriter out = spec.commandLine().getOut();
+        HttpOptions.requireFree(httpAddress(file));
         while (true) {
             try (Storage storage = storage(file, hasCluster, kept, name, config);
                     HikariDataSource pool =
@@ -242,8 +243,12 @@ public final class ServeCommand implements Subcommand, Callable<Integer> {
                         .forFailureTimeout(file.failureTimeout())));
     }
 
+    private Given<String> httpAddress(NodeFile file) {
+        return Given.first("--http", http, "http", file.http()).orElse(new Given<>("--http", HTTP));
+    }
+
     private ServiceConfig config(NodeFile file) {
-        Given<String> place = Given.first("--http", http, "http", file.http()).orElse(new Given<>("--http", HTTP));
+        Given<String> place = httpAddress(file);
         Tokens<Role> known = Given.first(
                         "--tokens", tokens, "tokens", file.service().tokens())
                 .map(given -> given.use(path -> Tokens.ofFile(path, Role.class)))
