@@ -314,7 +314,8 @@ class BooksContractTest {
         books.importing("currency=JPY region=x id=no source=y25", "no,donor,amount\n1,Ed,700\n");
         ledger.erase("Ben");
         int number = 0;
-        for (String name : List.of("=1+1", "'=x", " Total ", "two\nlines, \"quoted\"", "-")) {
+        for (String name :
+                List.of("=1+1", "'=x", " Total ", "two\nlines, \"quoted\"", "-", "a;=1;'+2; \"@3", "a\n=1")) {
             var donation =
                     new Donation("-" + number++, new Donor(name), Money.parse("KWD 12.500"), "@home", Samples.TIME);
             ledger.record(new Entry(donation, Money.parse("KWD 0.001"), "+api", "a", "w", Samples.token(1)));
@@ -322,6 +323,7 @@ class BooksContractTest {
         ledger.adjust(new Adjustment("-r", "-0", Money.parse("KWD 1.500"), "=wrong, twice"));
         ledger.adjust(new Adjustment("1", "y25:1", Money.parse("JPY 7"), "too much"));
         String export = books.export();
+        assertThat(export).as("a formula after a semicolon or a line break").doesNotContainPattern("[;\n][ \"]*[=+@-]");
 
         try (var copy = new Books(LedgerPlace.sqlite(), folder)) {
             assertThat(copy.importing("", export).question()).isEqualTo(Optional.empty());

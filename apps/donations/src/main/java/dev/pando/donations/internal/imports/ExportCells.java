@@ -24,12 +24,20 @@ public final class ExportCells {
     /// reversible.
     private static final Pattern FORMULA = Pattern.compile("(?s)'*[=+@\t\r-].*");
 
+    /// A spreadsheet that splits at semicolons also begins a cell within a text. Quoting does not prevent that,
+    /// because the opening quote is then in the middle of a cell.
+    private static final String INNER_FORMULA = "(?<=[;\r\n])%s(?=['\" \t]*[=+@-])";
+
+    private static final Pattern INNER_START = Pattern.compile(INNER_FORMULA.formatted(""));
+    private static final Pattern INNER_ESCAPE = Pattern.compile(INNER_FORMULA.formatted("'"));
+
     private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,15}(\\.[0-9]{1,4})?");
 
     private ExportCells() {}
 
     public static String escaped(String text) {
-        return FORMULA.matcher(text).matches() ? "'" + text : text;
+        String cell = INNER_START.matcher(text).replaceAll("'");
+        return FORMULA.matcher(cell).matches() ? "'" + cell : cell;
     }
 
     /// The text that was exported; empty if the file is no export, or the cell is blank.
@@ -38,7 +46,7 @@ public final class ExportCells {
         if (index >= row.cells().size() || !file.header().orElse("").startsWith(HEADER_START)) {
             return Optional.empty();
         }
-        String cell = row.cells().get(index);
+        String cell = INNER_ESCAPE.matcher(row.cells().get(index)).replaceAll("");
         boolean isEscaped = cell.startsWith("'") && FORMULA.matcher(cell).matches();
         return Optional.of(isEscaped ? cell.substring(1) : cell).filter(text -> !text.isBlank());
     }
