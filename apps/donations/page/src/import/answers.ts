@@ -15,15 +15,14 @@ export const NO_ANSWERS: Answers = { options: {}, settled: [] };
 /** An answer adds to these options, and replaces all others. */
 const RULES = ["where", "skip", "accept", "refund-where", "reversed-where", "debit-where", "ignore"];
 /** The treasurer has to confirm these even if there is a suggestion. */
-const CONFIRMED = ["overlap", "skip", "totals", "units", "round", "sheet", "zone"];
+const CONFIRMED = ["overlap", "skip", "totals", "sheet", "zone"];
 /** These hold for one file only. */
 const NOT_REMEMBERED = ["overlap", "totals", "time", "sheet", "charset"];
 const STORAGE_PREFIX = "import ";
 const HEADER_BYTES_MAX = 4_096;
 
 export function isSure(question: Question): question is Settled {
-    const isFurtherAmount = question.option === "amount" && !isMissingColumn(question);
-    return question.suggested !== undefined && !CONFIRMED.includes(question.option) && !isFurtherAmount;
+    return question.suggested !== undefined && !CONFIRMED.includes(question.option);
 }
 
 export function isMissingColumn({ text }: Question): boolean {

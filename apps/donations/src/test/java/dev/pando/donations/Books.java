@@ -72,10 +72,15 @@ final class Books implements AutoCloseable {
         ReadOptions options;
         try (Reading reading = Reading.of(inputs, ReadOptions.none())) {
             if (reading.questions().stream()
-                    .anyMatch(question -> question.suggested().isEmpty())) {
+                    .anyMatch(question ->
+                            question.suggested().isEmpty() && !question.option().equals("amount"))) {
                 return false;
             }
-            options = reading.suggested();
+            // The treasurer has to confirm the column of the amounts.
+            options = reading.questions().stream()
+                    .filter(question -> question.option().equals("amount"))
+                    .map(question -> question.choices().getFirst().options())
+                    .reduce(reading.suggested(), ReadOptions::plus);
         }
         Optional<Question> question =
                 importing(inputs, options, "import", Overlap.ASK, _ -> {}).question();

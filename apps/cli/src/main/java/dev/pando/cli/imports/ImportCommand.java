@@ -123,9 +123,10 @@ public final class ImportCommand implements Subcommand, Callable<Integer> {
             var report = new ImportReport(gifts.accounts(), inLedger, dryRun);
             PrintWriter out = spec.commandLine().getOut();
             out.println(json ? report.json() : report.text());
+            PrintWriter details = json ? spec.commandLine().getErr() : out;
+            PreviewText.printFigures(tables.previews(), details);
             if (dryRun) {
-                PreviewText.printRows(
-                        tables.previews(), json ? spec.commandLine().getErr() : out);
+                PreviewText.printRows(tables.previews(), details);
             }
             out.flush();
             return inLedger.map(this::exitCode).orElse(ExitCode.OK);

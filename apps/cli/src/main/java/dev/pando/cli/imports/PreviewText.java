@@ -9,6 +9,8 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,18 +22,30 @@ final class PreviewText {
     private static final List<String> HEADINGS = List.of("line", "kind", "amount", "time", "region", "id", "donor");
     private static final int CELL_MAX = 40;
 
+    /// The notes that begin like this describe the totals, and so belong to the summary.
+    private static final Predicate<String> IS_FIGURE =
+            Pattern.compile("^the (amounts are from|donations by) the column ").asPredicate();
+
     private PreviewText() {}
 
     static Stream<String> notes(List<Preview> previews) {
         return previews.stream()
                 .flatMap(preview -> Stream.concat(
                                 preview.layout().map(name -> "read with the layout " + name).stream(),
-                                preview.notes().stream())
+                                preview.notes().stream().filter(IS_FIGURE.negate()))
                         .map(note -> preview.file() + ": note: " + note));
     }
 
     static void printNotes(List<Preview> previews, PrintWriter out) {
         notes(previews).forEach(out::println);
+        out.flush();
+    }
+
+    /// Prints the heading of the amounts, the median gift, and the totals by unread columns.
+    static void printFigures(List<Preview> previews, PrintWriter out) {
+        for (Preview preview : previews) {
+            preview.notes().stream().filter(IS_FIGURE).forEach(note -> out.println(preview.file() + ": " + note));
+        }
         out.flush();
     }
 

@@ -20,6 +20,10 @@ import picocli.CommandLine.ParseResult;
 public final class Questions {
 
     private static final int CHOICES_SHOWN = 4;
+
+    /// The placeholder for the flags of a whole choice.
+    private static final String CHOICE = "CHOICE";
+
     private static final Pattern PLAIN = Pattern.compile("[\\p{L}\\p{M}\\p{N}_./:=+,@%-]+");
 
     private Questions() {}
@@ -50,10 +54,12 @@ public final class Questions {
         for (Question question : questions) {
             text.add(question.file() + ": " + question.text());
             if (question.suggested().isEmpty()) {
-                text.add("    Pass --" + question.option() + " " + label(question));
+                text.add(
+                        needsWholeChoice(question)
+                                ? "    Pass one of these as " + CHOICE
+                                : "    Pass --" + question.option() + " " + label(question));
             }
-            question.choices().stream()
-                    .limit(CHOICES_SHOWN)
+            shownChoices(question)
                     .forEach(choice -> text.add("    "
                             + line(flags(choice.options().asMap())) + "  ("
                             + (question.suggested().filter(choice::equals).isPresent() ? "suggested: " : "")
@@ -69,12 +75,38 @@ public final class Questions {
                 open.isEmpty()
                         ? "If the suggestions are right, run:"
                         : "Fill in " + String.join(", ", open) + " and run:");
-        return text.add("  " + line(Stream.concat(otherArguments(command), flags(answered(reading, options)))))
+        Stream<String> choices = questions.stream()
+                .filter(question -> question.suggested().isEmpty() && needsWholeChoice(question))
+                .map(Question::choices)
+                .distinct()
+                .map(_ -> CHOICE);
+        Stream<String> answers = Stream.concat(flags(answered(reading, options)), choices);
+        return text.add("  " + line(Stream.concat(otherArguments(command), answers)))
                 .toString();
     }
 
+    /// The first choices, and those that the user could not guess from the question's option.
+    private static Stream<Question.Answer> shownChoices(Question question) {
+        return Stream.concat(
+                question.choices().stream().limit(CHOICES_SHOWN),
+                question.choices().stream().skip(CHOICES_SHOWN).filter(choice -> !sets(choice, question.option())));
+    }
+
+    private static boolean sets(Question.Answer choice, String option) {
+        return choice.options().asMap().containsKey(option);
+    }
+
+    /// Whether the question is if a column is read at all. No value of its option could answer that with no.
+    private static boolean needsWholeChoice(Question question) {
+        List<Question.Answer> choices = question.choices();
+        return choices.size() <= 2
+                && choices.stream().anyMatch(choice -> sets(choice, "ignore") || sets(choice, "anonymous"));
+    }
+
     private static String label(Question question) {
-        return ReadingOptions.option(question.option()).label();
+        return needsWholeChoice(question)
+                ? CHOICE
+                : ReadingOptions.option(question.option()).label();
     }
 
     /// The flags that were given, with the suggested answers, and a placeholder where there is none.
@@ -87,9 +119,26 @@ public final class Questions {
             }
         });
         reading.questions().stream()
-                .filter(question -> question.suggested().isEmpty())
-                .forEach(question -> flags.put(question.option(), List.of(label(question))));
+                .filter(question -> question.suggested().isEmpty() && !needsWholeChoice(question))
+                .forEach(question -> flags.put(
+                        question.option(),
+                        withPlaceholder(flags.getOrDefault(question.option(), List.of()), question)));
         return flags;
+    }
+
+    /// The placeholder replaces the value whose column the question quotes as missing or ambiguous. Others stay.
+    private static List<String> withPlaceholder(List<String> given, Question question) {
+        String placeholder = label(question);
+        if (!ReadingOptions.option(question.option()).repeatable()) {
+            return List.of(placeholder);
+        }
+        List<String> values = new ArrayList<>(given);
+        values.replaceAll(value ->
+                question.text().contains("'" + value.split("!?=", 2)[0].strip() + "'") ? placeholder : value);
+        if (!values.contains(placeholder)) {
+            values.add(placeholder);
+        }
+        return values;
     }
 
     /// The command as it was typed, without the reading options.

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The questions, the preview, and the files that `pando import` writes.
 class ImportQuestionsTest {
@@ -33,8 +35,8 @@ class ImportQuestionsTest {
     }
 
     /// Runs the command on the last line of a message.
-    private static Outcome follow(Outcome refusal) {
-        return Outcome.of(WORD.matcher(refusal.err().lines().toList().getLast())
+    private static Outcome follow(Outcome refusal, String placeholder, String answer) {
+        return Outcome.of(WORD.matcher(refusal.err().lines().toList().getLast().replace(placeholder, answer))
                 .results()
                 .skip(1)
                 .map(word -> word.group(1) != null ? word.group(1) : word.group(2))
@@ -51,7 +53,25 @@ class ImportQuestionsTest {
         assertThat(refusal.exit()).isEqualTo(2);
         assertThat(refusal.err()).contains("there are 4 questions").doesNotContain("Ada");
         assertThat(ledger).doesNotExist();
-        assertThat(follow(refusal).json().get("totals")).isEqualTo(Map.of("USD", "10.00"));
+        assertThat(follow(refusal, "COLUMN", "2").json().get("totals")).isEqualTo(Map.of("USD", "10.00"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        donor,amount,Match~A,5,1 | --amount amount | CHOICE | --ignore Match
+        donor,amount,Match~A,4,1 | --amount amount | CHOICE | --amount amount --amount Match
+        donor,a,b~A,2,3 | --amount a --amount c | COLUMN | b
+        donor,amount,f,Type~A,5,a,P~B,6,b,P~C,7,a,Q | --where f=a | COLUMN=VALUE | Type=P
+        donor,amount,f~A,5,a~B,6,b | --where g=a | COLUMN=VALUE | f=a
+        day,amount~1,5 | --amount 2 | CHOICE | --anonymous all
+        """)
+    void theClosingCommandKeepsTheGivenAnswers(String rows, String given, String placeholder, String answer)
+            throws IOException {
+        Outcome refusal = dryRun(file("a.csv", rows.replace('~', '\n')), (Object[]) given.split(" ", -1));
+
+        assertThat(follow(refusal, placeholder, answer).out())
+                .as(refusal.err())
+                .contains(": EUR 5.00", "the median gift is");
     }
 
     @Test

@@ -173,8 +173,9 @@ final class TreasurerPageIT {
             browser.open(URI.create("http://" + deployment.address(1) + "/"), "");
 
             drop("january.csv", statement.formatted("01"));
-            browser.find(".summary", "amounts from “Betrag”");
-            assertThat(browser.all(".questions fieldset")).hasSize(1);
+            browser.find(".summary", "donors from “Name”");
+            assertThat(browser.all(".questions fieldset")).hasSize(2);
+            click(".questions .choice", "the column Betrag");
             browser.find(".questions input[name]:not([type=radio])", "").sendKeys("EUR", Keys.ENTER);
             click(".confirm button", "Import 1 donation");
             click(".current button", "Import another file");

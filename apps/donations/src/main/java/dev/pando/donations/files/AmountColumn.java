@@ -143,20 +143,16 @@ final class AmountColumn {
         if (point.get().compareTo(comma.get()) == 0) {
             return point.get();
         }
-        DecimalMark mark = given.or(() -> inferred(number, currency))
-                .orElseThrow(() -> twoValues(cell, point.get(), comma.get(), currency));
+        DecimalMark mark =
+                given.or(() -> inferred(number, currency)).orElseThrow(() -> twoValues(cell, point.get(), comma.get()));
         return mark == DecimalMark.POINT ? point.get() : comma.get();
     }
 
-    private static Doubt twoValues(String cell, BigDecimal point, BigDecimal comma, CurrencyUnit currency) {
+    private static Doubt twoValues(String cell, BigDecimal point, BigDecimal comma) {
         var asPoint = Answer.of("it is " + point.toPlainString(), "decimal", "point");
         var asComma = Answer.of("it is " + comma.toPlainString(), "decimal", "comma");
-        // Three decimals are real only in a currency that has them.
-        boolean hasThousandths = currency.getDecimalPlaces() >= GROUP;
-        boolean pointIsLikely = (point.scale() > 0) == hasThousandths;
         String text = "amount" + shown(cell) + " can be " + point.toPlainString() + " or " + comma.toPlainString();
-        List<Answer> choices = pointIsLikely ? List.of(asPoint, asComma) : List.of(asComma, asPoint);
-        return new Doubt("decimal", text, "Pass --decimal point or --decimal comma", choices, !hasThousandths);
+        return new Doubt("decimal", text, "Pass --decimal point or --decimal comma", List.of(asPoint, asComma), false);
     }
 
     /// For a number with one mark and three digits after it: what the mark is, if the column or the currency tells.

@@ -20,6 +20,15 @@ public record FileRow(long line, long lastLine, String text, List<String> cells)
         return true;
     }
 
+    /// The number of cells, without the empty ones at the end.
+    static int filledWidth(List<String> cells) {
+        int width = cells.size();
+        while (width > 0 && PlainText.isBlank(cells.get(width - 1))) {
+            width--;
+        }
+        return width;
+    }
+
     /// The cell of a column; empty if the row ends before it.
     String cell(int column) {
         return column < cells.size() ? unwrapped(cells.get(column)) : "";

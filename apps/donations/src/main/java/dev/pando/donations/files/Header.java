@@ -1,8 +1,10 @@
 package dev.pando.donations.files;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -10,27 +12,44 @@ import java.util.stream.Stream;
 ///
 /// @param line the last line before the donations; 0 if they begin on the first
 /// @param text as it stands in the file
-record Header(long line, List<String> names, Optional<String> text) {
+/// @param byName the places of each name, so that a look-up for each column takes linear time in all
+/// @param byFoldedName the same for [PlainText#folded] names
+record Header(
+        long line,
+        List<String> names,
+        Optional<String> text,
+        Map<String, List<Integer>> byName,
+        Map<String, List<Integer>> byFoldedName) {
 
     private static final int SHOWN_MAX = 500;
 
     static Header none(long line) {
-        return new Header(line, List.of(), Optional.empty());
+        return new Header(line, List.of(), Optional.empty(), Map.of(), Map.of());
     }
 
     static Header of(FileRow row) {
-        return new Header(row.lastLine(), row.cells(), Optional.of(row.text()));
+        return new Header(
+                row.lastLine(),
+                row.cells(),
+                Optional.of(row.text()),
+                index(row, String::strip),
+                index(row, PlainText::folded));
+    }
+
+    private static Map<String, List<Integer>> index(FileRow row, UnaryOperator<String> key) {
+        return IntStream.range(0, row.cells().size())
+                .boxed()
+                .collect(Collectors.groupingBy(place -> key.apply(row.cells().get(place))));
     }
 
     /// The places of a column: one, or several if the header repeats its name, or none.
     List<Integer> places(String column) {
-        List<Integer> exact = places(name -> name.strip().equals(column.strip()));
+        List<Integer> exact = byName.getOrDefault(column.strip(), List.of());
         if (!exact.isEmpty()) {
             return exact;
         }
         String wanted = PlainText.folded(column);
-        List<Integer> alike =
-                places(name -> !wanted.isEmpty() && PlainText.folded(name).equals(wanted));
+        List<Integer> alike = wanted.isEmpty() ? List.of() : byFoldedName.getOrDefault(wanted, List.of());
         if (!alike.isEmpty()) {
             return alike;
         }
@@ -72,19 +91,16 @@ record Header(long line, List<String> names, Optional<String> text) {
 
     /// The places of the columns whose names are among some words.
     List<Integer> among(Vocabulary words) {
-        return places(words::has);
-    }
 
-    private List<Integer> places(Predicate<String> matches) {
         return IntStream.range(0, names.size())
-                .filter(i -> matches.test(names.get(i)))
+                .filter(i -> !names.get(i).isEmpty() && words.has(names.get(i)))
                 .boxed()
                 .toList();
     }
 
     /// The place of a column that is given by its number, from 1.
     static Optional<Integer> number(String column) {
-        return column.strip().matches("[1-9][0-9]{0,3}")
+        return column.strip().matches("[1-9][0-9]{0,4}")
                 ? Optional.of(Integer.parseInt(column.strip()) - 1)
                 : Optional.empty();
     }
@@ -96,7 +112,8 @@ record Header(long line, List<String> names, Optional<String> text) {
 
     /// On one line. What may be a donation is not shown.
     String shown() {
-        String shown = String.join(", ", names).replaceAll("\\p{Cntrl}", " ");
+        String shown =
+                String.join(", ", names.subList(0, FileRow.filledWidth(names))).replaceAll("\\p{Cntrl}", " ");
         return shown.length() <= SHOWN_MAX ? shown : shown.substring(0, SHOWN_MAX) + "…";
     }
 }

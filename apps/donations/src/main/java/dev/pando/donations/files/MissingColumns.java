@@ -4,12 +4,14 @@ import dev.pando.donations.files.Columns.Missing;
 import dev.pando.donations.files.Question.Answer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Asks for the columns that a file lacks, and suggests others by their names and their first cells.
-/// If columns compete for a role with equal evidence, it suggests none.
+/// If columns compete for a role with equal evidence, it suggests none. It never suggests an amount.
 final class MissingColumns {
 
     private static final int CHOICES_MAX = 8;
@@ -33,7 +35,7 @@ final class MissingColumns {
         String file = plan.file().name();
         String text = "no column '" + missing.name() + "'";
         return switch (missing.option()) {
-            case "donor" -> donor(shape, file, text);
+            case "donor" -> donor(shape, file, text, !plan.given().has("donor"));
             case "amount" -> amount(shape, file, text);
             case String option
             when option.equals("region-column") && !plan.given().has(option) ->
@@ -45,7 +47,7 @@ final class MissingColumns {
         };
     }
 
-    private static Question donor(Shape shape, String file, String text) {
+    private static Question donor(Shape shape, String file, String text, boolean offersAnonymous) {
         Header header = shape.header();
         List<Answer> answers = new ArrayList<>();
         List<Integer> first = header.among(Vocabulary.FIRST_NAME);
@@ -73,7 +75,11 @@ final class MissingColumns {
         boolean isEvident =
                 answers.isEmpty() ? agree(shape, strongest(byEvidence)) : agree(shape, first) && agree(shape, last);
         answers.addAll(answers(shape, "donor", byEvidence.stream().flatMap(List::stream)));
-        return Question.of(file, "donor", text, answers, isEvident);
+        boolean hasColumn = !answers.isEmpty();
+        if (offersAnonymous) {
+            answers.add(Answer.of("the file names no donors", "anonymous", "all"));
+        }
+        return Question.of(file, "donor", text, answers, isEvident && hasColumn);
     }
 
     private static List<Integer> strongest(List<List<Integer>> byEvidence) {
@@ -106,46 +112,29 @@ final class MissingColumns {
                 && CurrencyMarks.find(cell).isEmpty();
     }
 
-    /// Money paid out is never offered. Beside such a column, a guess by the cells alone would find the balance.
+    /// Money paid out is never offered.
     private static Question amount(Shape shape, String file, String text) {
         Header header = shape.header();
-        List<Integer> debits = header.among(Vocabulary.DEBIT_COLUMN).stream()
+        Set<Integer> debits = header.among(Vocabulary.DEBIT_COLUMN).stream()
                 .filter(place -> !Vocabulary.DIRECTION.has(header.name(place)))
-                .toList();
+                .collect(Collectors.toSet());
         Stream<Integer> credits = header.among(Vocabulary.CREDIT_COLUMN).stream()
                 .filter(place -> !debits.isEmpty() && !shape.mostly(place, cell -> !AmountColumn.isAmount(cell)));
-        List<List<Integer>> byEvidence = Stream.concat(Stream.of(credits), amounts(shape))
-                .map(some -> some.filter(place -> !debits.contains(place)).toList())
-                .toList();
-        List<Integer> places = byEvidence.stream().flatMap(List::stream).toList();
-        List<Answer> choices = answers(shape, "amount", places.stream());
-        String first = places.isEmpty() ? "" : header.name(places.getFirst());
-        boolean isOnlyOne = choices.size() == 1 && debits.isEmpty() && !Vocabulary.BANK_COLUMN.has(first);
-        boolean isNamed = Vocabulary.CREDIT_COLUMN.has(first)
-                || Vocabulary.AMOUNT.has(first)
-                || (debits.isEmpty() && Vocabulary.AMOUNT_ELSE.has(first));
-        List<Integer> rivals = strongest(byEvidence).stream()
-                .filter(place -> place.equals(places.getFirst()) || mayBePayment(shape, place))
-                .toList();
-        return Question.of(file, "amount", text, choices, (isNamed || isOnlyOne) && agree(shape, rivals));
-    }
-
-    private static boolean mayBePayment(Shape shape, int place) {
-        String name = shape.header().name(place);
-        return shape.cells(place).stream().anyMatch(AmountColumn::isNonZero)
-                && !Vocabulary.REFUNDED.has(name)
-                && !Vocabulary.DEDUCTION.has(name);
+        Stream<Integer> places = Stream.concat(credits, amounts(shape)).filter(place -> !debits.contains(place));
+        List<Answer> choices = answers(shape, "amount", places);
+        return Question.of(file, "amount", text, choices, false);
     }
 
     /// In descending order of evidence.
-    private static Stream<Stream<Integer>> amounts(Shape shape) {
+    private static Stream<Integer> amounts(Shape shape) {
         Predicate<String> isAmount = cell -> AmountColumn.isAmount(cell) && !TimeColumn.isTime(cell);
         Predicate<String> hasMarks = cell -> !cell.strip().matches("[0-9]+");
         return Stream.of(
-                named(shape, Vocabulary.AMOUNT, isAmount),
-                named(shape, Vocabulary.AMOUNT_ELSE, isAmount),
-                mostly(shape, isAmount).filter(place -> shape.mostly(place, hasMarks)),
-                mostly(shape, isAmount));
+                        named(shape, Vocabulary.AMOUNT, isAmount),
+                        named(shape, Vocabulary.AMOUNT_ELSE, isAmount),
+                        mostly(shape, isAmount).filter(place -> shape.mostly(place, hasMarks)),
+                        mostly(shape, isAmount))
+                .flatMap(some -> some);
     }
 
     /// The columns that may have the currency of the amounts.
@@ -179,6 +168,7 @@ final class MissingColumns {
                 .toList());
         return dates.stream()
                 .filter(place -> place.equals(dates.getFirst()) || !Vocabulary.BANK_COLUMN.has(header.name(place)))
+                .limit(CHOICES_MAX)
                 .toList();
     }
 

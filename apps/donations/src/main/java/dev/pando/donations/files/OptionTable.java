@@ -35,7 +35,12 @@ final class OptionTable {
         choice("layout", "A built-in layout, or none. Default: recognised by the header.", layouts);
         many("donor", "COLUMN", "Column of the donor's name. Repeat it for first and last name. Default: donor.");
         many("donor-fallback", "COLUMN", "Column that names the donor where the donor's columns are empty.");
-        choice("anonymous", "What to do with rows without a donor or a region. Default: record.", "record", "reject");
+        choice(
+                "anonymous",
+                "Records or rejects rows without a donor or a region; all reads no donors. Default: record.",
+                "record",
+                "reject",
+                "all");
         many("amount", "COLUMN", "Column of the amount. If repeated, each amount is a donation. Default: amount.");
         choice("units", "Whether amounts count whole (major) units or cents (minor).", "major", "minor");
         choice("round", "How to round amounts with too many decimals. Default: ask.", "half-up", "half-even", "reject");

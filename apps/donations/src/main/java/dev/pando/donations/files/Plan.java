@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// How one file is read: its shape, its layout, and the options that apply to it.
@@ -43,7 +45,9 @@ record Plan(
     private static ReadOptions withDefaults(ReadOptions given, TextFile file, Shape shape, boolean hasLayout) {
         Header header = shape.header();
         ReadOptions options = given;
-        if (!options.has("donor") && !hasLayout) {
+        if (options.is("anonymous", "all")) {
+            options = options.without("donor").without("donor-fallback");
+        } else if (!options.has("donor") && !hasLayout) {
             options = options.with("donor", "donor");
         }
         if (!options.has("amount")) {
@@ -79,8 +83,27 @@ record Plan(
     }
 
     boolean ignores(int place) {
+        return ignored().contains(place);
+    }
+
+    /// The columns that are not to be asked about.
+    Set<Integer> ignored() {
         return options.all("ignore").stream()
-                .anyMatch(column -> header().places(column).contains(place));
+                .flatMap(column -> header().places(column).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /// The columns up to the last one with a heading or a value. Reads the file if the last one has no heading.
+    List<Integer> filledPlaces() {
+        int width = FileRow.filledWidth(header().names());
+        if (width < shape.width()) {
+            try (var records = new CsvRecords(file, shape.delimiter())) {
+                width = items(records)
+                        .mapToInt(item -> FileRow.filledWidth(item.row().cells()))
+                        .reduce(width, Math::max);
+            }
+        }
+        return shape.places().limit(width).toList();
     }
 
     /// The columns of money paid out, beside those of the amounts.

@@ -9,7 +9,8 @@ import java.util.Optional;
 /// @param option the name of the option that the question is about; an answer may set another one
 /// @param text the problem, in one line
 /// @param choices likely answers; `option` may be given another value, too
-/// @param suggested the choice that the file shows to be right; empty if only a person can know
+/// @param suggested the choice that the file shows to be right; empty if only a person can know. That
+///     includes each column of money, and the decimal mark, unit and rounding of its amounts
 public record Question(String file, String option, String text, List<Answer> choices, Optional<Answer> suggested) {
 
     /// One way to answer a question.

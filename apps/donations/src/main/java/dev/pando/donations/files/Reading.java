@@ -30,6 +30,9 @@ public final class Reading implements AutoCloseable {
 
     private static final Pattern DETAILS = Pattern.compile("^lines? [^:]*: |(;|donations:) .*");
 
+    /// Questions about these options make sense only for the real column of the amounts, and not for a stand-in.
+    private static final Set<String> AMOUNT_DETAILS = Set.of("amount", "decimal", "units", "round", "totals");
+
     /// A CSV file, an `.xlsx` workbook, or a ZIP archive of those.
     ///
     /// @param name what messages call the file
@@ -66,6 +69,9 @@ public final class Reading implements AutoCloseable {
         if (options.has("time") && options.has("time-column")) {
             throw new IllegalArgumentException("pass either --time or --time-column, not both");
         }
+        if (options.is("anonymous", "all") && options.has("donor")) {
+            throw new IllegalArgumentException("pass either --donor or --anonymous all, not both");
+        }
         var unpacked = new Unpacked();
         try {
             inputs.forEach(input -> unpacked.add(input.path(), input.name()));
@@ -82,6 +88,7 @@ public final class Reading implements AutoCloseable {
         if (!found.isEmpty() || !questions.isEmpty()) {
             found.addAll(round.offers());
         }
+        found.removeIf(question -> standIns.has("amount") && AMOUNT_DETAILS.contains(question.option()));
         ReadOptions before = answers.plus(standIns);
         Set<String> set = new HashSet<>();
         for (Question question : found) {
@@ -109,6 +116,8 @@ public final class Reading implements AutoCloseable {
             } else if (List.of("currency", "dates", "decimal").contains(question.option())) {
                 Answer any = question.choices().stream().findFirst().orElse(Answer.of("", "currency", "EUR"));
                 standIns = standIns.plus(any.options());
+            } else if (question.option().equals("amount") && !question.choices().isEmpty()) {
+                standIns = standIns.plus(question.choices().getFirst().options());
             }
         }
         return !answers.plus(standIns).equals(before);

@@ -210,7 +210,7 @@ final class RowReader {
             var round = Answer.of("round each amount", "round", "half-up");
             List<Answer> choices = List.of(round, Answer.of("reject such rows", "round", "reject"));
             String text = String.valueOf(failure.getMessage());
-            findings.doubt(row, new Doubt("round", text, "Pass --round half-up", choices, true));
+            findings.doubt(row, new Doubt("round", text, "Pass --round half-up", choices, false));
         }
         String extent = row.lastLine() > row.line() ? " (the row ends on line " + row.lastLine() + ")" : "";
         return new Rejected(row, failure.getMessage() + extent, sum, failure instanceof Doubt);

@@ -4,7 +4,9 @@ import dev.pando.donations.files.CsvRecords.Item;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,9 @@ import java.util.stream.Stream;
 /// @param titles how many rows stand before the header
 /// @param sample the first rows after the header
 record Shape(char delimiter, Header header, int width, int titles, List<FileRow> sample) {
+
+    /// The width of a spreadsheet.
+    static final int COLUMNS_MAX = 16_384;
 
     private static final int ROWS_MAX = 100;
     private static final List<Character> DELIMITERS = List.of(',', ';', '\t', '|');
@@ -55,7 +60,7 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
     /// Finds the header: one that a layout recognises, else one with the columns of the donor and the amount, else
     /// the row that looks most like one.
     ///
-    /// @throws IllegalArgumentException if the file has no rows
+    /// @throws IllegalArgumentException if the file has no rows, or too many columns
     static Shape find(TextFile file, ReadOptions options) {
         Optional<Character> separator = separator(file);
         Optional<Character> known =
@@ -65,7 +70,8 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
         List<Sample> samples = delimiters.stream()
                 .map(delimiter -> sample(file, delimiter, separator.isPresent()))
                 .toList();
-        List<String> donor = options.has("donor") ? options.all("donor") : List.of("donor");
+        List<String> donor =
+                options.has("donor") || options.is("anonymous", "all") ? options.all("donor") : List.of("donor");
         String amount = options.get("amount").orElse("amount");
         List<String> wanted = Stream.concat(donor.stream(), Stream.of(amount)).toList();
         boolean numbered =
@@ -96,8 +102,10 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
 
     private static Sample sample(TextFile file, char delimiter, boolean afterFirstLine) {
         List<Item> broken = new ArrayList<>();
+        List<FileRow> rows = new ArrayList<>();
+        var hasWideRow = new AtomicBoolean();
         try (var records = new CsvRecords(file, delimiter)) {
-            List<FileRow> rows = records.stream()
+            records.stream()
                     .peek(item -> {
                         if (item.defect().isPresent() && broken.isEmpty()) {
                             broken.add(item);
@@ -106,9 +114,26 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
                     .map(Item::row)
                     .filter(row -> !row.isBlank() && !(afterFirstLine && row.line() == 1))
                     .limit(ROWS_MAX)
-                    .toList();
+                    .forEach(row -> {
+                        // A single row that is too wide for the table above it is only rejected later.
+                        if (row.cells().size() <= COLUMNS_MAX) {
+                            rows.add(row);
+                        } else if (hasWideRow.getAndSet(true) || rows.stream().allMatch(above -> filled(above) < 2)) {
+                            throw tooWide(file, row);
+                        }
+                    });
             return new Sample(delimiter, rows, broken.stream().findFirst());
         }
+    }
+
+    private static IllegalArgumentException tooWide(TextFile file, FileRow row) {
+        return new IllegalArgumentException(String.format(
+                Locale.ROOT,
+                "%s:%d: has %,d columns, and the limit is %,d. Remove the unused ones, or pass the right --delimiter",
+                file.name(),
+                row.line(),
+                row.cells().size(),
+                COLUMNS_MAX));
     }
 
     private static Optional<Shape> first(List<Sample> samples, Predicate<Header> isHeader) {
@@ -126,7 +151,7 @@ record Shape(char delimiter, Header header, int width, int titles, List<FileRow>
         List<Integer> names =
                 donor.stream().flatMap(column -> Header.number(column).stream()).toList();
         Predicate<FileRow> isGift = row -> AmountColumn.isAmount(row.cell(place))
-                && names.stream().anyMatch(name -> !PlainText.isBlank(row.cell(name)));
+                && (names.isEmpty() || names.stream().anyMatch(name -> !PlainText.isBlank(row.cell(name))));
         return samples.stream()
                 .max(Comparator.comparingLong(
                         sample -> sample.rows().stream().filter(isGift).count()))

@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -25,6 +27,9 @@ final class Survey {
 
     private static final int FIRST_MAX = 10;
     private static final int IDS_COMPARED = 10_000;
+
+    /// A wide file could raise a question for each column. The others follow when these are answered.
+    private static final int QUESTIONS_MAX = 100;
 
     /// The ids of Stripe and Razorpay, whose APIs count cents.
     private static final Predicate<String> API_ID =
@@ -45,7 +50,9 @@ final class Survey {
     private final List<MixedColumn> categories = new ArrayList<>();
     private final List<Payouts> payouts = new ArrayList<>();
     private final List<RefundWords> refundWords = new ArrayList<>();
-    private final List<SplitTotals> splits = new ArrayList<>();
+    private final List<Integer> places;
+    private final List<SplitTotals> splits;
+    private final SortedMap<CurrencyUnit, MedianGift> medians = new TreeMap<>();
     private final boolean isForeign;
 
     /// An unread column whose name suggests that an option should read it.
@@ -71,14 +78,20 @@ final class Survey {
         isForeign = plan.layout().isEmpty()
                 && !header.names().isEmpty()
                 && header.names().stream().noneMatch(Vocabulary::isHeading);
+        places = plan.filledPlaces();
+        splits = unread().map(place -> new SplitTotals(header, place)).toList();
+        Set<Integer> ignored = plan.ignored();
         // A layout knows the columns of its files.
-        plan.shape()
-                .places()
-                .filter(place -> plan.layout().isEmpty() && !plan.ignores(place))
+        places.stream()
+                .filter(place -> plan.layout().isEmpty() && !ignored.contains(place))
                 .forEach(this::watch);
         try (Stream<FileItem> items = plan.items(findings)) {
             items.forEach(this::see);
         }
+    }
+
+    private Stream<Integer> unread() {
+        return places.stream().filter(place -> !plan.columns().used().contains(place));
     }
 
     private void watch(int place) {
@@ -88,9 +101,6 @@ final class Survey {
             return;
         } else {
             categories.add(new MixedColumn(header, place));
-            if (isForeign) {
-                splits.add(new SplitTotals(header, place));
-            }
             readers(header.name(place))
                     .filter(option -> option.equals("amount") || !plan.options().has(option))
                     .forEach(option -> candidates.put(new Candidate(option, place), false));
@@ -118,6 +128,8 @@ final class Survey {
         accounts.add(item);
         if (item instanceof Donated donated) {
             splits.forEach(column -> column.see(donated));
+            Money gift = donated.gift().amount();
+            medians.computeIfAbsent(gift.getCurrencyUnit(), MedianGift::new).add(gift);
         }
         boolean counts = item instanceof Donated || item instanceof Refunded;
         if (counts && first.size() < FIRST_MAX) {
@@ -215,12 +227,12 @@ final class Survey {
             var minor = Answer.of("2500 is 25.00", "units", "minor");
             List<Answer> choices = List.of(minor, Answer.of("2500 is 2,500.00", "units", "major"));
             questions.add(
-                    Question.of(file, "units", "all amounts are whole numbers, and may count cents", choices, true));
+                    Question.of(file, "units", "all amounts are whole numbers, and may count cents", choices, false));
         }
         if (hasNegative && !plan.options().has("negative") && isSorted) {
             negativeAmounts().ifPresent(questions::add);
         }
-        return questions;
+        return questions.stream().limit(QUESTIONS_MAX).toList();
     }
 
     /// Offers a column of ids, which tells a gift whose date has moved from a further one.
@@ -278,19 +290,17 @@ final class Survey {
         columns.add(header.reference(column.place()));
         List<String> words = switch (option) {
             case "id" -> List.of("has an id for each row", "recognize donations by it");
-            case "amount" -> List.of("has further amounts", "each is a further donation");
+            case "amount" -> List.of("may have further amounts", "each is a further donation");
             case "currency-column" -> List.of("contradicts the given currency", "the column decides");
             default -> List.of("may show refunds", "these donations were refunded");
         };
         var read = Answer.of(words.getLast(), option, columns);
         var ignore = Answer.of("ignore the column", "ignore", columns.getLast());
-        boolean isRead = !option.equals("amount") || isAdditional(name);
-        // An amount in another currency is the same money again.
-        boolean competes = !isRead && !Vocabulary.CURRENCY.has(name);
+        boolean isMoney = option.equals("amount") || option.equals("refunded-column");
         // If refunds have rows of their own, a column may have the same ones again.
-        boolean isEvident = !competes && !(hasRefundRows && option.startsWith("refund"));
+        boolean isEvident = !isMoney && !(hasRefundRows && option.startsWith("refund"));
         String text = "the column " + name + " " + words.getFirst();
-        return Question.of(file, option, text, isRead ? List.of(read, ignore) : List.of(ignore, read), isEvident);
+        return Question.of(file, option, text, List.of(read, ignore), isEvident);
     }
 
     /// A column with a general name competes with the amount: either may be what was paid.
@@ -300,11 +310,16 @@ final class Survey {
 
     /// @param more notes on the workbook
     Preview preview(List<String> more) {
-        List<String> columns = plan.shape().places().map(header::name).toList();
-        Stream<Integer> unused =
-                plan.shape().places().filter(place -> !plan.columns().used().contains(place));
+        List<String> columns = places.stream().map(header::name).toList();
         Optional<String> layout = plan.layout().map(Layouts.Layout::name);
-        return new Preview(file, layout, columns, unused.map(header::name).toList(), notes(more), first, accounts);
+        return new Preview(file, layout, columns, unread().map(header::name).toList(), notes(more), first, accounts);
+    }
+
+    private String amountsNote() {
+        String headings = plan.columns().amounts().stream().map(header::name).collect(Collectors.joining(" and "));
+        var note = new StringJoiner(", ", "; the median gift is ", "").setEmptyValue("");
+        medians.values().forEach(median -> note.add(median.text()));
+        return "the amounts are from the column " + headings + note;
     }
 
     private List<String> notes(List<String> more) {
@@ -332,6 +347,7 @@ final class Survey {
             notes.add("Pando knows none of the header's words, so expenses and failed payments may count as donations;"
                     + " to leave rows out, set the option where");
         }
+        notes.add(amountsNote());
         splits.forEach(column -> column.note().ifPresent(notes::add));
         notes.addAll(findings.notes());
         fees.values().removeIf(Money::isZero);

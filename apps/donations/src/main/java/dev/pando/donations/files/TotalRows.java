@@ -156,6 +156,10 @@ final class TotalRows {
         if (row.cells().stream().anyMatch(cell -> TotalLabels.use(cell) != Use.NONE)) {
             return summed > 0 ? Verdict.TOTAL : large ? Verdict.LIKELY_TOTAL : Verdict.DONATION;
         }
+        if (plan.options().is("anonymous", "all") && !isEmptier(row)) {
+            // No row has a name, so its lack is no sign of a total.
+            return summed < 2 || hasDetails(row) ? Verdict.DONATION : Verdict.UNDECIDED;
+        }
         if (hasDetails(row)) {
             return summed < 2 ? Verdict.DONATION : isEmptier(row) ? Verdict.LIKELY_TOTAL : Verdict.LIKELY_DONATION;
         }

@@ -34,8 +34,6 @@ enum Vocabulary {
         *original*|*ursprüng*|*shipping*|*insurance*|*total*|*to date*|*ytd*|*aggregate*|* id|* no|*number*|*count|\
         *date*|*year*|*captured*|*debit*|*payout*|*goal*|*pledge*|*deductible*|*ref|*reference*\
         """),
-    /// Among the derived amounts, these are never the whole payment.
-    DEDUCTION("*fee*|net*|* net|* net *|*(net)|*netto*|*tax*|*shipping*"),
     REFUNDED("*refund*|*erstatt*|*rembours*|*reembols*|*rimbors*|*terugbetaal*|*chargeback*|*rückzahl*"),
     CENTS("*cents*|* cent|*(cent)|*minor*|*pence*|*paise*|*centavos*|*centimes*|*kobo*|*halala*"),
     DEBIT_COLUMN("""

@@ -22,7 +22,6 @@ import javax.xml.stream.XMLStreamException;
 final class Workbook {
 
     private static final int ROWS_MAX = 1 << 24;
-    private static final int COLUMNS_MAX = 16_384;
     private static final int DEFINITIONS_MAX = 1 << 16;
     private static final int LETTERS = 26;
     private static final int HEXADECIMAL = 16;
@@ -210,11 +209,11 @@ final class Workbook {
     /// The place of `AB7`.
     private static int column(String reference, int otherwise) throws XMLStreamException {
         int number = 0;
-        for (int i = 0; i < reference.length() && reference.charAt(i) >= 'A' && number <= COLUMNS_MAX; i++) {
+        for (int i = 0; i < reference.length() && reference.charAt(i) >= 'A' && number <= Shape.COLUMNS_MAX; i++) {
             number = number * LETTERS + Character.toUpperCase(reference.charAt(i)) - 'A' + 1;
         }
         int place = number == 0 ? otherwise : number - 1;
-        requireAtMost(place + 1, COLUMNS_MAX, "columns");
+        requireAtMost(place + 1, Shape.COLUMNS_MAX, "columns");
         return place;
     }
 

@@ -65,7 +65,7 @@ final class CompetingColumnsTest {
     }
 
     @Test
-    void aHeaderOfUnknownWordsSplitsTheTotalsByEachColumnOfTwoOrThreeValues() {
+    void theTotalsOfAnyHeaderAreSplitByEachColumnOfTwoOrThreeValues() {
         String rows = "Ada,5,tulo,a,x\nBen,70,meno,b,x\nCy,6,tulo,c,x\nDi,1,,d,x\n";
         String options = Readings.EUR + "donor = 1; amount = 2";
 
@@ -74,11 +74,14 @@ final class CompetingColumnsTest {
                         .notes())
                 .satisfiesExactly(
                         note -> assertThat(note).contains("knows none of the header's words"),
+                        note -> assertThat(note).contains("the column Määrä"),
                         note -> assertThat(note)
                                 .endsWith("Laji: tulo (2) EUR 11.00; meno (1) EUR 70.00; empty (1) EUR 1.00"));
         assertThat(Readings.of(folder, "Name,Amount,Fund,Memo,Desk\n" + rows)
                         .preview(options)
                         .notes())
-                .isEmpty();
+                .last()
+                .asString()
+                .contains("Fund: tulo (2) EUR 11.00");
     }
 }

@@ -94,7 +94,6 @@ class QuestionsTest {
         donor,amount,Match Amount~A,5,5 | amount | A EUR 5.00 ~ A EUR 5.00
         donor,amount,category~A,5,Gift~B,2,Expense | where | A EUR 5.00 ~ out: category is Expense EUR 2.00
         donor,amount,status~A,5,Refunded~A,-5,Paid | where | A EUR 5.00 ~ refund EUR 5.00
-        donor,amount,Amount Currency~A,5,7 | amount | A EUR 5.00
         donor,amount,Bank Account~A,5,1~B,-2,2 | negative | \
                 A EUR 5.00 ~ out: money paid out, taken for an expense EUR -2.00
         donor,amount,Devise~A,5,CHF | currency-column | A CHF 5.00
@@ -113,7 +112,7 @@ class QuestionsTest {
         donor,amount~A,5~,5 | totals | A EUR 5.00 ~ Anonymous EUR 5.00
         donor,amount,note~A,5,x~B,6,y~Kokku,11, | totals | A EUR 5.00 ~ B EUR 6.00 ~ out: a total EUR 11.00
         """)
-    void aDoubtStopsTheImportAndTheSuggestionResolvesIt(String content, String option, String expected) {
+    void aDoubtStopsTheImportAndItsFirstChoiceResolvesIt(String content, String option, String expected) {
         assertThat(file(content).answered(EUR, option)).containsExactly(items(expected));
     }
 
@@ -148,7 +147,7 @@ class QuestionsTest {
         "Betrag ausgehend, Betrag eingehend",
         "Outflow, Inflow"
     })
-    void theSuggestedAmountIsTheCreditAndNotTheDebit(String debit, String credit) {
+    void theFirstChoiceOfAmountIsTheCreditAndNotTheDebit(String debit, String credit) {
         Readings file = file("donor," + debit + "," + credit + ",Balance~Shop,7.00,,3.00~A,,5.00,8.00");
 
         assertThat(file.answered(EUR, "amount"))
@@ -225,7 +224,9 @@ class QuestionsTest {
 
     @Test
     void aHeadingWithAHyphenIsNoAmount() {
-        assertThat(file("Vorgangs-ID,Wer,Eingang~1,Ada Byron,5.00").preview(EUR).columns())
+        assertThat(file("Vorgangs-ID,Wer,Eingang~1,Ada Byron,5.00")
+                        .preview(EUR + "amount = 3")
+                        .columns())
                 .containsExactly("Vorgangs-ID", "Wer", "Eingang");
     }
 
@@ -335,7 +336,7 @@ class QuestionsTest {
     void aTimeColumnThatIsNotReadGetsANote() {
         Preview preview = file("donor,amount,Date,Memo~A,1,2025-01-01,x").preview(EUR);
 
-        assertThat(preview.notes()).singleElement().asString().contains("Date is not read", "time-column");
+        assertThat(preview.notes()).first().asString().contains("Date is not read", "time-column");
         assertThat(preview.ignored()).containsExactly("Date", "Memo");
     }
 

@@ -60,13 +60,21 @@ record Readings(Path file) {
         }
     }
 
-    /// The items with the suggested answers, after exactly these questions.
+    /// The items after exactly these questions, with the suggested answers and the first choices about money.
     List<String> answered(String options, String... asked) {
         try (Reading first = open(options);
-                Reading second = open(first.suggested())) {
+                Reading second = open(withMoney(first))) {
             assertThat(first.questions()).extracting(Question::option).containsExactlyInAnyOrder(asked);
             return items(second);
         }
+    }
+
+    private static ReadOptions withMoney(Reading reading) {
+        return reading.questions().stream()
+                .filter(question ->
+                        List.of("amount", "refunded-column", "units", "round").contains(question.option()))
+                .map(question -> question.choices().getFirst().options())
+                .reduce(reading.suggested(), ReadOptions::plus);
     }
 
     private static List<String> items(Reading reading) {

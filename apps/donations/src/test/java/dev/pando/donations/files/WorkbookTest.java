@@ -127,7 +127,7 @@ class WorkbookTest extends FolderFixture {
                 .write(folder);
 
         assertThat(book.items(EUR)).containsExactly("Ada EUR 1.00");
-        assertThat(book.preview(EUR).notes()).containsExactly("these sheets are not read: Help");
+        assertThat(book.preview(EUR).notes()).contains("these sheets are not read: Help");
     }
 
     @Test

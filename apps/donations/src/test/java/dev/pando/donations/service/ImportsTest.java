@@ -148,7 +148,7 @@ class ImportsTest {
         assertThat(service.get("/donations?source=asked").body().get("donations"))
                 .isEmpty();
         for (JsonNode question : asked.get("questions")) {
-            question.at("/suggested/options")
+            question.at(question.has("suggested") ? "/suggested/options" : "/choices/0/options")
                     .forEachEntry((name, values) ->
                             values.forEach(value -> query.append("&" + name + "=" + value.textValue())));
         }
