@@ -9,6 +9,7 @@ import dev.pando.tools.Command;
 import dev.pando.tools.Poll;
 import dev.pando.tools.Tools;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ final class JdkSetUpIT {
                     folder.resolve(name),
                     Files.readString(ROOT.resolve(name)).replaceAll(" /(usr/lib/jvm|opt|Library)/", " /nonexistent/"));
         }
-        mirror = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+        mirror = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
             requests.incrementAndGet();
             response.handle(exchange);
         });
