@@ -77,7 +77,8 @@ public final class Resources {
             throw new IllegalStateException(
                     (found.isEmpty() ? "no resource " : "more than one resource ") + type.getName()
                             + " on this node; pass exactly one to Node.start with Resources.of(…), or to"
-                            + " Pando.builder(…).resource(…), or to an EntityTester's withResource(…)");
+                            + " Pando.builder(…).resource(…), or to an EntityTester's withResource(…). Add one that"
+                            + " needs the running node with node.addResources(…)");
         }
         return type.cast(found.getFirst());
     }
