@@ -2,8 +2,6 @@ package dev.pando.core;
 
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.TypeArguments;
-/// Warns at the start of a distributed worker of what would fail at its first move, so that a test on one node shows
-/// it. A node logs each warning once for each class. Thread-safe.
 import dev.pando.core.wire.WireException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Warns at the start of a distributed worker of what would fail at its first move, so that a test on one node shows
+/// it. A node logs each warning once for each class. Thread-safe.
 final class HandoffWarnings {
 
     private static final Logger log = LoggerFactory.getLogger(Handoff.class);

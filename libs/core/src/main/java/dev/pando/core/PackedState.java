@@ -4,6 +4,11 @@ import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.Requires;
+import dev.pando.core.wire.WireException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
 /// All that a server leaves to its successor. It takes the place of the state in an [Exported].
 ///
 /// Each value is serialized on its own. So the server's `terminate` cannot change it any more, and a value that the
@@ -11,11 +16,6 @@ import dev.pando.core.wire.Requires;
 ///
 /// @param subscriber the server, if it may forward broadcasts
 /// @param broadcasts see [BroadcastFilter#export]
-import dev.pando.core.wire.WireException;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-
 @Requires(Feature.PACKED_STATES)
 @SuppressWarnings("ArrayRecordComponent") // never compared
 record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subscriber, Map<Long, Long> broadcasts) {

@@ -4,8 +4,8 @@ import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Feature;
 import java.util.List;
 import java.util.Optional;
-/// Implements [ProcessAccess].
 
+/// Implements [ProcessAccess].
 final class ProcessInternals extends ProcessAccess {
 
     @Override

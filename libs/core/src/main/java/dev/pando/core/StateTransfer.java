@@ -4,8 +4,6 @@ import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.WireException;
-/// Exports, restores and merges the state of a server through its [Handoff], together with its cached answers.
-/// Only the server's own process uses it, except where a member says otherwise.
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// Exports, restores and merges the state of a server through its [Handoff], together with its cached answers.
+/// Only the server's own process uses it, except where a member says otherwise.
 final class StateTransfer<S> {
 
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);

@@ -1,9 +1,9 @@
 package dev.pando.core;
 
 import dev.pando.core.internal.ProcessAccess;
+
 /// Wraps a message from a server's own timer. Only servers that may move use it: the successor sets its own
 /// timers, so these messages are not forwarded.
-
 record TimerMessage(Object message) {
 
     /// The message inside a mailbox item.

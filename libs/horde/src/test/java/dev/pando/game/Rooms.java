@@ -4,10 +4,10 @@ import dev.pando.core.Call;
 import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
 import dev.pando.core.Step;
-/// Several builds of one worker. One wire name stands for one class in all of them.
 import dev.pando.core.wire.WireDefault;
 import dev.pando.core.wire.WireName;
 
+/// Several builds of one worker. One wire name stands for one class in all of them.
 final class Rooms {
 
     private Rooms() {}

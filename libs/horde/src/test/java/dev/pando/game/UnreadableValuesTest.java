@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.cluster.Groups;
 import dev.pando.cluster.topics.Topic;
-/// A value that a node cannot read harms only itself. Only `n2` knows the type [Novel].
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.Call;
 import dev.pando.core.Cast;
@@ -29,6 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+/// A value that a node cannot read harms only itself. Only `n2` knows the type [Novel].
 final class UnreadableValuesTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
-/// Restarting nodes one by one loses no state and doubles no message, and no worker stays down in silence.
 
+/// Restarting nodes one by one loses no state and doubles no message, and no worker stays down in silence.
 final class OrdinaryServersTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

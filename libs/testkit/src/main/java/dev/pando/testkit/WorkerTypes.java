@@ -5,6 +5,16 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.Manifest;
+import dev.pando.core.internal.manifest.ManifestFile;
+import dev.pando.core.internal.manifest.Section;
+import dev.pando.core.internal.manifest.WorkerComparison;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /// Lets a unit test find a change of your workers' types that would halt a deploy, or its rollback.
 ///
 /// ```java
@@ -16,16 +26,6 @@ import dev.pando.core.internal.manifest.Change;
 /// with a higher `Handoff.version`, delete the file and run the test again, so that a review sees the difference.
 ///
 /// @since 0.6
-import dev.pando.core.internal.manifest.Manifest;
-import dev.pando.core.internal.manifest.ManifestFile;
-import dev.pando.core.internal.manifest.Section;
-import dev.pando.core.internal.manifest.WorkerComparison;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 public final class WorkerTypes {
 
     private WorkerTypes() {}

@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
-/// A process that stops reading neither fills the heap through a topic, nor keeps delaying its group.
 
+/// A process that stops reading neither fills the heap through a topic, nor keeps delaying its group.
 final class StuckReceiversTest {
 
     record Hang(Duration time) implements Cast {}

@@ -1,10 +1,10 @@
 package dev.pando.donations.files;
 
 import java.util.stream.Stream;
+
 /// The words by which columns and their values are recognised in files without a layout.
 ///
 /// A match leads to a question, to a suggested answer or to a note, so a missing or wrong word costs little.
-
 enum Vocabulary {
     DONOR("""
         donor|donor name|name|full name|payer|payer name|supporter|supporter name|contributor|contributor name|\

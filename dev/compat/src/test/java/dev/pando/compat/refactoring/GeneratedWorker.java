@@ -4,12 +4,12 @@ import dev.pando.core.Call;
 import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
 import dev.pando.core.Self;
+import dev.pando.core.Step;
+
 /// The behaviour of a generated worker. It is public because those are in other packages.
 ///
 /// @param <M> the messages of its build
 /// @param <S> the state of its build
-import dev.pando.core.Step;
-
 @SuppressWarnings("unchecked") // the oracle makes the values of the worker's own build
 public interface GeneratedWorker<M, S> extends GenServer<M, S>, Handoff.AsIs<S> {
 

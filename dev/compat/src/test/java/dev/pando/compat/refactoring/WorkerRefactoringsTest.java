@@ -1,9 +1,9 @@
 package dev.pando.compat.refactoring;
 
 import org.junit.jupiter.params.ParameterizedTest;
-/// Generated histories of deploys of workers, in virtual time. `-Dpando.seeds=301-400` selects other seeds.
 import org.junit.jupiter.params.provider.MethodSource;
 
+/// Generated histories of deploys of workers, in virtual time. `-Dpando.seeds=301-400` selects other seeds.
 final class WorkerRefactoringsTest {
 
     @ParameterizedTest(name = "seed {0}")

@@ -3,10 +3,6 @@ package dev.pando.proof.simulate;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Groups;
 import dev.pando.cluster.topics.Topic;
-/// A server as applications write them, with any combination of traits. Its state is the set of the events that it
-/// has handled.
-///
-/// @param neighbour a worker that never crashes, and never calls this one
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.Call;
 import dev.pando.core.Cast;
@@ -35,6 +31,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
+/// A server as applications write them, with any combination of traits. Its state is the set of the events that it
+/// has handled.
+///
+/// @param neighbour a worker that never crashes, and never calls this one
 record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
         implements GenServer<OrdinaryWorker.Message, OrdinaryWorker.State>, Handoff.AsIs<OrdinaryWorker.State> {
 

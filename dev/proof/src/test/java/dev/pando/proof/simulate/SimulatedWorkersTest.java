@@ -1,7 +1,6 @@
 package dev.pando.proof.simulate;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
-/// A few seeds of `pando simulate --suite workers`, with and without a quorum.
 
 import dev.pando.testkit.Simulation;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// A few seeds of `pando simulate --suite workers`, with and without a quorum.
 final class SimulatedWorkersTest {
 
     @ParameterizedTest

@@ -2,10 +2,10 @@ package dev.pando.cluster.topics;
 
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
-/// The rule by which a subscriber is too slow, see [Topic#backlogMax]. The lock of the subscription guards it.
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
+/// The rule by which a subscriber is too slow, see [Topic#backlogMax]. The lock of the subscription guards it.
 final class BacklogLimit {
 
     /// How long a backlog may exceed its limit. Without this, a burst would close healthy subscribers that have

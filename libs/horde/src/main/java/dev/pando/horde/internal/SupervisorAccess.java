@@ -6,10 +6,10 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import java.util.Optional;
 import java.util.function.Function;
-/// Gives health checks and meters what [DistributedSupervisor] keeps out of its public API. That class registers
-/// itself here when it is initialized. Only [#typesProblem] blocks.
 import org.jspecify.annotations.Nullable;
 
+/// Gives health checks and meters what [DistributedSupervisor] keeps out of its public API. That class registers
+/// itself here when it is initialized. Only [#typesProblem] blocks.
 public final class SupervisorAccess {
 
     /// A problem of some children, with the description of one of them.

@@ -10,7 +10,6 @@ import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
-/// Workers that are down or have lost their states are warnings, and never make their node unready.
 import dev.pando.core.Restart;
 import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
@@ -24,6 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+/// Workers that are down or have lost their states are warnings, and never make their node unready.
 @Tag("slow")
 final class WorkerHealthTest {
 

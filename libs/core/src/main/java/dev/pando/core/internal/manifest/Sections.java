@@ -2,7 +2,6 @@ package dev.pando.core.internal.manifest;
 
 import dev.pando.core.Call;
 import dev.pando.core.DurableServer;
-/// Derives [Section]s and their parts from classes.
 import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
 import dev.pando.core.internal.WireAccess;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// Derives [Section]s and their parts from classes.
 public final class Sections {
 
     private static final Comparator<Section.Message> ORDER =

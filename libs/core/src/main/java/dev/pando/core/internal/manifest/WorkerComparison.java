@@ -7,17 +7,17 @@ import dev.pando.core.internal.schema.TypeRef;
 import dev.pando.core.wire.Codec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /// What one build makes of the workers of one kind that another build runs. The order of the two is unknown, so a
 /// field that the reader only skips is never breaking: the reader may be a rollback.
 ///
 /// @param state for the exported state of a [Handoff]
 /// @param spec for the record of the worker, where the spec is data
 /// @param messages for the messages that both builds have, and their answers
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-
 public record WorkerComparison(List<Change> state, List<Change> spec, List<Change> messages) {
 
     public static final WorkerComparison EQUAL = new WorkerComparison(List.of(), List.of(), List.of());

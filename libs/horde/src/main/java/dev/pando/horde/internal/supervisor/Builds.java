@@ -4,10 +4,6 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.internal.manifest.Change;
-/// The build of this node and those of the owners of children, and their comparisons. Confined to the server's
-/// process.
-///
-/// A node of release 0.5 or earlier has no known build, and nothing is compared with it.
 import dev.pando.core.internal.manifest.Manifest;
 import dev.pando.core.internal.manifest.ManifestText;
 import dev.pando.core.internal.manifest.WorkerComparison;
@@ -24,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/// The build of this node and those of the owners of children, and their comparisons. Confined to the server's
+/// process.
+///
+/// A node of release 0.5 or earlier has no known build, and nothing is compared with it.
 final class Builds {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);

@@ -9,12 +9,12 @@ import dev.pando.core.RemoteName;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.LinkedHashSet;
-/// The verdict of the [DeployCheck], for health checks. It outlives the server. Thread-safe.
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
+/// The verdict of the [DeployCheck], for health checks. It outlives the server. Thread-safe.
 public final class Readiness {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
