@@ -20,6 +20,8 @@ public final class HandOver {
     /// A command from the runtime to the loop of a server.
     sealed interface Order {
 
+        /// Exports the state, and holds the mailbox back.
+        ///
         /// @param when empty to export as [Export#AFTER_REPLIES] does, but without serializing
         record Suspend(Ref id, Pid asking, Optional<Export> when) implements Order {
 

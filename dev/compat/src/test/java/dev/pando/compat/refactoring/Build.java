@@ -29,7 +29,7 @@ final class Build extends ClassLoader {
     private final @Nullable Callbacks callbacks;
 
     Build(int number, Schema schema, Function<Build, Callbacks> callbacks) {
-        this(number, schema, new Sources(schema)::file, callbacks::apply);
+        this(number, schema, new Sources(schema)::file, callbacks);
     }
 
     Build(
