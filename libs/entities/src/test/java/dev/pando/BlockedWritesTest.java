@@ -9,12 +9,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pando.EntityException.Reason;
 import dev.pando.Shop.Customer;
 import dev.pando.entities.internal.base.Problems;
+import dev.pando.postgres.PostgresServer;
 import dev.pando.sql.internal.jdbc.Product;
+import dev.pando.testkit.FreePorts;
+import dev.pando.tools.CondaForge;
 import dev.pando.tools.Jdbc;
 import dev.pando.tools.Poll;
 import dev.pando.tools.TestEffort;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,12 +26,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Writes that wait for a lock, are slow or hang.
 @Tag("slow")
@@ -50,7 +57,12 @@ final class BlockedWritesTest {
                         new Customer("blocked" + i),
                         i % 2 == 0 ? shop.write(COUNT_UP) : shop.write(lent -> run(lent, COUNT_UP)));
             }
-            Poll.until("health names each", () -> problems(shop).size() == BLOCKED);
+            Poll.until(
+                    "health names each",
+                    () -> problems(shop).stream()
+                                    .filter(problem -> problem.contains("waits for a lock"))
+                                    .count()
+                            == BLOCKED);
             assertThat(problems(shop).getFirst()).contains("Customer/blocked0", "waits for a lock");
             List<Connection> held = new ArrayList<>();
             while (held.size() < shop.pool.getMaximumPoolSize() - 3) {
@@ -163,15 +175,89 @@ final class BlockedWritesTest {
                 Connection locker = lock(shop)) {
             shop.pando.send(new Customer("ada"), shop.write(COUNT_UP));
 
-            Poll.untilEqual(
-                    "the sessions that wait for longer than a retry", 1L, () -> Jdbc.number(shop::connect, """
-                        select count(*) from pg_stat_activity
-                        where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '1 s'
-                        """));
+            awaitLockWait(shop);
             callOthers(shop);
             locker.rollback();
 
             assertThat(shop.count("ada")).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWriteAtARowThatStaysLockedFreesItsEarlierRowsForOthers(boolean hidesLocks) throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder);
+                Connection locker = lock(shop)) {
+            String total = "update audit set entry = entry || '+'";
+            shop.execute(
+                    "insert into audit values ('')",
+                    hidesLocks ? "alter function pg_blocking_pids rename to hidden" : "");
+            var call = shop.callAsync("ada", shop.change(effects -> {
+                effects.write(total);
+                effects.write(COUNT_UP);
+            }));
+            awaitLockWait(shop);
+
+            shop.execute("set statement_timeout = '5s'", total);
+            locker.rollback();
+
+            assertThat(call.join()).isOne();
+            assertThat(shop.audit()).containsExactly("++");
+        }
+    }
+
+    @Test
+    void blockedRefusedAndFreeWritesOfOneTransactionEachGetTheirOwnResult() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder);
+                Connection locker = lock(shop)) {
+            List<String> lastStatements =
+                    List.of(COUNT_UP, "insert into customers values (null)", "delete from audit where false");
+            List<CompletableFuture<Integer>> calls = IntStream.range(0, 30)
+                    .mapToObj(i -> shop.callAsync("c" + i, shop.change(effects -> {
+                        effects.write(AUDIT, "c" + i);
+                        effects.write(lastStatements.get(i % 3));
+                    })))
+                    .toList();
+
+            for (int i = 0; i < calls.size(); i += 3) {
+                assertThatThrownBy(calls.get(i + 1)::join).hasMessageContaining("SQLState 23502");
+                assertThat(calls.get(i + 2).join()).isOne();
+            }
+            assertThat(shop.audit()).hasSize(10);
+            locker.rollback();
+
+            for (int i = 0; i < calls.size(); i++) {
+                assertThat(shop.count("c" + i)).isEqualTo(i % 3 == 1 ? 0 : 1);
+            }
+            assertThat(shop.audit()).hasSize(20).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void aWaitThatTransactionTimeoutEndsIsRetried() throws Exception {
+        try (var server = PostgresServer.create(
+                CondaForge.postgres(CondaForge.NEWEST_POSTGRES),
+                folder,
+                FreePorts.take(1).getFirst(),
+                "fsync=off")) {
+            server.start();
+            String url = server.url(PostgresServer.USER) + "?user=" + PostgresServer.USER;
+            Jdbc.execute(() -> DriverManager.getConnection(url), "create table customers (id text, email text)");
+            try (var shop = new Shop(Product.POSTGRES, folder, pool -> {
+                        pool.setJdbcUrl(url);
+                        pool.setConnectionInitSql("set transaction_timeout = '2s'");
+                    });
+                    Connection locker = lock(shop)) {
+                var call = shop.callAsync("ada", shop.write(COUNT_UP));
+
+                Poll.until(
+                        "the server ends the wait",
+                        () -> Jdbc.number(shop::connect, "select sum(sessions_fatal) from pg_stat_database") > 0);
+                locker.rollback();
+
+                assertThat(call.join()).isOne();
+            }
         }
     }
 
@@ -192,6 +278,13 @@ final class BlockedWritesTest {
         locker.setAutoCommit(false);
         run(locker, COUNT_UP);
         return locker;
+    }
+
+    private static void awaitLockWait(Shop shop) {
+        Poll.untilEqual("the sessions that wait for longer than a retry", 1L, () -> Jdbc.number(shop::connect, """
+            select count(*) from pg_stat_activity
+            where datname = current_database() and wait_event_type = 'Lock' and query_start < now() - interval '1 s'
+            """));
     }
 
     private static void callOthers(Shop shop) {

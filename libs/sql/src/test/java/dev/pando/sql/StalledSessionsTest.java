@@ -145,7 +145,9 @@ final class StalledSessionsTest {
     private static List<Result> write(EntityStore store, Write... sql) {
         Duration timeout = Write.TIMEOUT_MAX;
         return store.execute(
-                HOLDER, Instant.EPOCH, List.of(new Operation.Writes(List.of(sql), timeout, timeout, timeout, false)));
+                HOLDER,
+                Instant.EPOCH,
+                List.of(new Operation.Writes(List.of(sql), timeout, timeout, timeout, false, List.of())));
     }
 
     private Future<?> executeAsync(DataSource source, String sql) {

@@ -87,7 +87,7 @@ final class ModelCluster implements AutoCloseable {
                             List<Operation> batch, Function<List<Operation>, List<Result>> transaction) {
                         stallOutcome(batch);
                         return Operation.Writes.among(batch).isPresent() && nanos() < lockedUntilNanos
-                                ? Collections.nCopies(batch.size(), new Result.Locked())
+                                ? meetLock(batch, transaction)
                                 : transaction.apply(batch);
                     }
 
@@ -106,6 +106,23 @@ final class ModelCluster implements AutoCloseable {
                 types);
         this.backup = cluster.tables().backup();
         cluster.refuseWrites(write -> write.parameters().contains(true));
+    }
+
+    /// A transaction in parts commits only its last one.
+    private static List<Result> meetLock(List<Operation> batch, Function<List<Operation>, List<Result>> transaction) {
+        Operation.Writes all = Operation.Writes.among(batch).orElseThrow();
+        if (all.parts().isEmpty()) {
+            return Collections.nCopies(batch.size(), new Result.Locked());
+        }
+        var sql = all.sql()
+                .subList(all.sql().size() - all.parts().getLast(), all.sql().size());
+        var last =
+                new Operation.Writes(sql, all.lockTimeout(), all.statementTimeout(), all.timeout(), false, List.of());
+        var results = new ArrayList<>(transaction.apply(List.of(batch.getFirst(), batch.get(batch.size() - 2), last)));
+        Result others =
+                results.getLast() instanceof Result.Done ? new Result.Skipped(new Result.Locked()) : results.getLast();
+        results.addAll(1, Collections.nCopies(all.parts().size() - 1, others));
+        return results;
     }
 
     private void stallOutcome(List<Operation> batch) {

@@ -8,6 +8,7 @@ import dev.pando.InMemoryEntity;
 import dev.pando.Inspection;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.testkit.EntityTester;
 import dev.pando.entities.testkit.SqlWrite;
 import dev.pando.entities.testkit.internal.Interceptor;
@@ -162,7 +163,40 @@ final class SimulatedWritesTest extends RuntimeFixture {
 
         assertThat(operations)
                 .filteredOn(operation -> operation instanceof Operation.Writes writes && writes.queuesForLock())
-                .hasSize(2);
+                .as("its first turn, and one every 4 s")
+                .hasSize(5);
+    }
+
+    @Test
+    void healthReportsAWriteByItsAgeEvenIfItHasNeverRun() {
+        interceptor = (batch, transaction) -> {
+            Self.sleep(Operation.Writes.among(batch).isPresent() ? SECOND.multipliedBy(4) : Duration.ZERO);
+            return transaction.apply(batch);
+        };
+        Supplier<List<String>> problems = () -> numbers(12).stream()
+                .map(word -> cluster.nodeOf(new Words(word)).orElseThrow())
+                .distinct()
+                .flatMap(node ->
+                        cluster
+                                .nodes()
+                                .member(node)
+                                .app()
+                                .runtime()
+                                .inspector()
+                                .problems(Problems.Type.FAILING)
+                                .stream())
+                .toList();
+        for (String word : numbers(12)) {
+            cluster.runOn("n1", pando -> pando.send(new Words(word), new Words.Add(word)));
+            cluster.runFor(Duration.ofMillis(50));
+        }
+        assertThat(problems.get()).isEmpty();
+
+        cluster.runFor(SECOND.multipliedBy(3));
+        assertThat(problems.get()).hasSize(12).allMatch(problem -> problem.contains("waits for other writes"));
+
+        cluster.runFor(SECOND.multipliedBy(6));
+        assertThat(problems.get()).isEmpty();
     }
 
     @Test

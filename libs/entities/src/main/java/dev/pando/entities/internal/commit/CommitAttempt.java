@@ -3,7 +3,6 @@ package dev.pando.entities.internal.commit;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
 import dev.pando.core.StateStoreException;
-import dev.pando.entities.internal.commit.CommitQueues.Batch;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
@@ -19,7 +18,7 @@ final class CommitAttempt implements ProcessBody {
 
     sealed interface Ending {}
 
-    /// The transaction has committed, and each operation has a result.
+    /// The transaction has committed all that it has not skipped, and each operation has a result.
     record Committed(List<Result> results) implements Ending {}
 
     /// Nothing has committed, for a reason that all operations share.
@@ -52,9 +51,7 @@ final class CommitAttempt implements ProcessBody {
             return;
         }
         ending = transact();
-        if (ending instanceof RolledBack(Result result)
-                && CommitQueues.isContention(result)
-                && batch.pause().isPositive()) {
+        if (batch.pause().isPositive() && isAllContended()) {
             Self.sleep(batch.pause());
         } else if (ending instanceof RolledBack(Result.Rewound _)
                 && batch.stage() != Stage.MAIN
@@ -62,6 +59,14 @@ final class CommitAttempt implements ProcessBody {
             // The main lane meets the same result, and makes the node forget its cache.
             var _ = database.execute(new Operation.Check(guarded.shard(), guarded.token()));
         }
+    }
+
+    private boolean isAllContended() {
+        return switch (ending) {
+            case Committed(List<Result> results) -> results.stream().allMatch(CommitQueues::isContention);
+            case RolledBack(Result result) -> CommitQueues.isContention(result);
+            case Unanswered _ -> false;
+        };
     }
 
     private void join() {
@@ -114,7 +119,9 @@ final class CommitAttempt implements ProcessBody {
     }
 
     private Ending committed(List<Result> results) {
-        database.environment().counters().committed(database.environment().nanos() - startNanos);
+        if (!(results.getLast() instanceof Result.Skipped)) {
+            database.environment().counters().committed(database.environment().nanos() - startNanos);
+        }
         if (batch.stage() == Stage.MAIN) {
             database.failures().succeeded(hasCommit());
         }

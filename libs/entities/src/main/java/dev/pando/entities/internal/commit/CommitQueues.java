@@ -3,37 +3,32 @@ package dev.pando.entities.internal.commit;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
-import dev.pando.sql.internal.entities.Write;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 
 /*
  * Problem.   A transaction for each operation is slow, and a node has few connections. But any operation may be refused
  *            or wait for a lock for minutes, the application's SQL may also be slow, and that must delay only its own
  *            entity.
  * Approach.  Each stage has lanes of its own, and whatever arrives while they are busy forms their next transaction
- *            (group commit). So a lone operation never waits for others. A transaction that fails is split, until the
- *            operation at fault is alone. That one is refused, or moves on if it was slow or has met a lock:
+ *            (group commit). So a lone operation never waits for others.
  *
  *                without the application's SQL   MAIN -> MAIN_RETRY
- *                with it                         SHARED -> ALONE -> RETRY <-> LOCK_WAIT
+ *                with it                         SHARED or ALONE -> RETRY <-> LOCK_WAIT
  *
- *            Blocked operations take turns with short attempts, and hold no connection in between. A short attempt
- *            never reaches the head of a busy lock's queue, so the write that has waited longest stays in that queue,
- *            if the pool can spare a connection. Then it is the next one's turn, because a lock may never be freed.
+ *            A transaction that fails is split, until the operation at fault is alone. But at a busy row nearly all
+ *            writes are at fault. So shared writes that meet a lock or are slow run once more, in parts: each under a
+ *            savepoint and without waiting. The bystanders commit, a slow write goes on alone, and those at a lock
+ *            join the BlockedWrites. Short attempts find the locks that are free again. They never reach the head of
+ *            a busy lock's queue, so long turns stay in that queue, if the pool can spare their connections.
  *            Loads have a queue of their own. The store defers those that would read too much, and commits then
  *            overtake them, so turns that hold memory end before further ones get theirs.
  * Invariant. An operation is refused only for a failure that it had alone. The main lane never runs the application's
@@ -42,101 +37,26 @@ import java.util.Set;
 /// Decides which operations run next, and which run again. It does no I/O.
 final class CommitQueues {
 
-    private static final Duration SHARED_LOCK_TIMEOUT = Duration.ofMillis(20);
-    private static final Duration SHARED_STATEMENT_TIMEOUT = Duration.ofMillis(100);
-    private static final Duration SHARED_TIMEOUT = Duration.ofSeconds(1);
-    private static final Duration ALONE_LOCK_TIMEOUT = Duration.ofMillis(50);
-
-    /// The blocked writes share this lock timeout, so that each is retried soon however many there are.
-    private static final Duration RETRY_ROUND = Duration.ofMillis(500);
-
-    /// It ends before the write's own timeout, which would cancel the statement or kill the code.
-    private static final Duration LOCK_WAIT_TIMEOUT = Write.TIMEOUT_MAX.minus(RETRY_ROUND.multipliedBy(2));
+    private static final Duration FIRST_LOCK_TIMEOUT = Duration.ofMillis(50);
 
     /// A trigger for optimistic locking reports a stale version as a serialization failure, which no retry fixes.
     private static final int CONFLICT_ATTEMPTS = 10;
 
     /// Quarters find one bad commit in as many transactions as halves, and many bad ones in a third fewer.
-    private static final int PARTS = 4;
+    private static final int SPLIT_FACTOR = 4;
 
     /// The queues of a stage take turns. The writes of each kind have one, because a locked table stops all its
-    /// entities. So has each shared transaction that was split, or new writes would wait for all its parts.
-    ///
-    /// @param split the number of that transaction, or 0
-    record QueueId(String kind, long split) {
-        static final QueueId WITHOUT_SQL = new QueueId("", 0);
-
-        static QueueId of(Submission submission) {
-            return submission.sql.isEmpty()
-                    ? WITHOUT_SQL
-                    : new QueueId(submission.entity().orElseThrow().kind(), 0);
-        }
-    }
-
-    /// The contents of one transaction.
-    ///
-    /// @param lockTimeout for the application's SQL
-    record Batch(int lane, QueueId source, List<Submission> submissions, Duration lockTimeout) {
-
-        Stage stage() {
-            return Stage.LANES.get(lane);
-        }
-
-        Batch with(List<Submission> others) {
-            return new Batch(lane, source, others, lockTimeout);
-        }
-
-        /// Whether further operations may join it.
-        boolean isOpen() {
-            return stage() == Stage.MAIN
-                    && !submissions.isEmpty()
-                    && submissions.getFirst().group == Submission.ANY_GROUP;
-        }
-
-        List<Operation> operations() {
-            List<Operation> operations = new ArrayList<>(submissions.size() + 1);
-            submissions.forEach(submission -> operations.add(submission.operation));
-            if (stage().runsApplicationSql()) {
-                List<Write> sql = submissions.stream()
-                        .flatMap(submission -> submission.sql.stream())
-                        .toList();
-                operations.add(
-                        stage() == Stage.SHARED
-                                ? new Operation.Writes(
-                                        sql, lockTimeout, SHARED_STATEMENT_TIMEOUT, SHARED_TIMEOUT, false)
-                                : new Operation.Writes(
-                                        sql,
-                                        lockTimeout,
-                                        Write.TIMEOUT_MAX,
-                                        Write.TIMEOUT_MAX,
-                                        stage() == Stage.LOCK_WAIT));
-            }
-            return operations;
-        }
-
-        /// How long the lane rests after a lock timeout. An exhausted pool may have only one connection for writes,
-        /// and an attempt without writes holds the lock of its shard, which a failover needs.
-        Duration pause() {
-            return switch (stage()) {
-                case MAIN, SHARED, ALONE, LOCK_WAIT -> Duration.ZERO;
-                case MAIN_RETRY -> RETRY_ROUND.dividedBy(2);
-                case RETRY -> lockTimeout;
-            };
-        }
+    /// entities. Those that run again in parts have another, or new writes would wait for a burst of blocked ones.
+    private record QueueId(String kind, boolean inParts) {
+        static final QueueId WITHOUT_SQL = new QueueId("", false);
     }
 
     /// No queue in it is empty.
     private final Map<Stage, SequencedMap<QueueId, Deque<Submission>>> waiting = new EnumMap<>(Stage.class);
 
-    /// The writes in the queues of [Stage#RETRY] that may get a turn in [Stage#LOCK_WAIT].
-    private final Set<Submission> starving = new LinkedHashSet<>();
-
-    private final Map<QueueId, Long> lostTurnEnds = new HashMap<>();
+    private final BlockedWrites blocked = new BlockedWrites();
     private final Deque<Submission> loads = new ArrayDeque<>();
     private long lastGroup;
-
-    /// When the last turn in [Stage#LOCK_WAIT] began that did not get its lock.
-    private OptionalLong lostTurnNanos = OptionalLong.empty();
 
     /// Twice the loads that fitted last time, because the database also works for a load that it defers.
     private int loadsMax = Stage.MAIN.statementsMax;
@@ -149,16 +69,16 @@ final class CommitQueues {
             submission.group = alone ? ++lastGroup : Submission.ANY_GROUP;
             add(Stage.MAIN, submission);
         } else {
-            boolean shares = !alone
+            submission.shares = !alone
                     && submission.hasOnlyPlainStatements()
                     && submission.statements() <= Stage.SHARED.statementsMax
                     && submission.operation.bytes() <= Stage.SHARED.bytesMax;
-            add(shares ? Stage.SHARED : Stage.ALONE, submission);
+            add(submission.shares ? Stage.SHARED : Stage.ALONE, submission);
         }
     }
 
     private void add(Stage stage, Submission submission) {
-        queue(stage, QueueId.of(submission)).add(submission);
+        queue(stage, new QueueId(submission.kind(), false)).add(submission);
     }
 
     private SequencedMap<QueueId, Deque<Submission>> queues(Stage stage) {
@@ -177,25 +97,40 @@ final class CommitQueues {
         return size;
     }
 
-    /// Whether a free lane of the stage has work.
-    boolean hasWork(Stage stage) {
-        return stage == Stage.LOCK_WAIT ? !starving.isEmpty() : size(stage) > 0;
+    /// Removes the next transaction of a lane from the queues.
+    Optional<Batch> poll(int lane, long nowNanos) {
+        Stage stage = Stage.LANES.get(lane);
+        if (size(stage) > 0) {
+            return Optional.of(take(lane));
+        }
+        if (blocked.isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (stage) {
+            case MAIN, MAIN_RETRY, SHARED -> Optional.empty();
+            case ALONE ->
+                Stage.HELPING_LANES.contains(lane) ? blocked.takeLockWaitOfRecent(lane, nowNanos) : Optional.empty();
+            case RETRY -> Optional.of(blocked.takeRetry(lane));
+            case LOCK_WAIT -> blocked.takeLockWaitOfOldest(lane, nowNanos);
+        };
     }
 
-    /// Removes the next transaction of a lane from the queues.
+    /// As [#poll], without the blocked writes. The transaction may be empty.
     Batch take(int lane) {
         Stage stage = Stage.LANES.get(lane);
-        if (stage == Stage.LOCK_WAIT) {
-            Submission oldest = takeOldest();
-            return new Batch(lane, QueueId.of(oldest), List.of(oldest), lockTimeout(stage));
-        }
-        List<Submission> taken = new ArrayList<>();
         var next = queues(stage).pollFirstEntry();
+        boolean inParts = next != null && next.getKey().inParts();
+        List<Submission> taken = new ArrayList<>();
         if (next != null) {
-            takeGroup(stage, next.getValue(), taken);
-            starving.remove(taken.getFirst());
-            if (!next.getValue().isEmpty()) {
-                queues(stage).putLast(next.getKey(), next.getValue());
+            Deque<Submission> queue = next.getValue();
+            long group = queue.getFirst().group;
+            taken.addAll(stage.fill(
+                    inParts
+                            ? queue.stream().limit(Batch.PARTS_MAX)
+                            : queue.stream().takeWhile(each -> each.group == group)));
+            taken.forEach(_ -> queue.remove());
+            if (!queue.isEmpty()) {
+                queues(stage).putLast(next.getKey(), queue);
             }
         }
         if (stage == Stage.MAIN && (taken.isEmpty() || taken.getFirst().group == Submission.ANY_GROUP)) {
@@ -203,123 +138,102 @@ final class CommitQueues {
                 taken.add(loads.remove());
             }
         }
-        return new Batch(lane, next == null ? QueueId.WITHOUT_SQL : next.getKey(), taken, lockTimeout(stage));
-    }
-
-    private Submission takeOldest() {
-        Comparator<Long> byTime = (a, b) -> Long.signum(a - b);
-        Submission oldest = Collections.min(
-                starving,
-                Comparator.comparing(this::eligibleSince, byTime)
-                        .thenComparing(write -> write.starvingSinceNanos, byTime));
-        starving.remove(oldest);
-        queue(Stage.RETRY, QueueId.of(oldest)).remove(oldest);
-        queues(Stage.RETRY).values().removeIf(Deque::isEmpty);
-        return oldest;
-    }
-
-    /// A lost turn counts for all writes of its kind, or a locked table would get a turn for each of its entities.
-    private long eligibleSince(Submission write) {
-        long lost = lostTurnEnds.getOrDefault(QueueId.of(write), write.starvingSinceNanos);
-        return lost - write.starvingSinceNanos > 0 ? lost : write.starvingSinceNanos;
-    }
-
-    private static void takeGroup(Stage stage, Deque<Submission> queue, List<Submission> taken) {
-        long group = queue.getFirst().group;
-        int statements = 0;
-        long bytes = 0;
-        while (!queue.isEmpty() && queue.getFirst().group == group) {
-            statements += queue.getFirst().statements();
-            bytes += queue.getFirst().operation.bytes();
-            if (!taken.isEmpty() && (statements > stage.statementsMax || bytes > stage.bytesMax)) {
-                return;
-            }
-            taken.add(queue.remove());
-        }
-    }
-
-    private Duration lockTimeout(Stage stage) {
-        return switch (stage) {
-            case MAIN, MAIN_RETRY -> Duration.ZERO;
-            case SHARED -> shareOfRound(SHARED_LOCK_TIMEOUT);
-            case ALONE -> shareOfRound(ALONE_LOCK_TIMEOUT);
-            case RETRY -> shareOfRound(RETRY_ROUND);
-            case LOCK_WAIT -> LOCK_WAIT_TIMEOUT;
-        };
-    }
-
-    /// The earlier stages also wait less while many writes are blocked, because hundreds more may be on their way.
-    private Duration shareOfRound(Duration max) {
-        return Duration.ofMillis(Math.min(max.toMillis(), Math.ceilDiv(RETRY_ROUND.toMillis(), 1 + size(Stage.RETRY))));
+        Duration lockTimeout = inParts || !stage.runsApplicationSql()
+                ? Batch.NO_WAIT
+                : BlockedWrites.shareOfRound(FIRST_LOCK_TIMEOUT, stage == Stage.ALONE ? 1 + size(stage) : 1);
+        return new Batch(lane, stage, taken, lockTimeout, inParts);
     }
 
     /// Queues the operations of a transaction that was rolled back, and returns true, unless its result is final.
     boolean retry(Batch batch, Result result, long startNanos, long nowNanos) {
+        List<Submission> all = batch.submissions();
         boolean contended = isContention(result);
         boolean slow = failedAs(WriteFailed.Reason.TIMED_OUT, result);
         boolean refused = result instanceof Result.Fenced || failedAs(WriteFailed.Reason.REFUSED, result);
-        int size = batch.submissions().size();
-        if (size > 1 && (contended || slow || refused)) {
-            // Larger parts would wait for a slow statement again at each step.
-            split(batch, slow ? 1 : Math.ceilDiv(size, PARTS));
+        if (batch.stage() == Stage.LOCK_WAIT && failedAs(WriteFailed.Reason.UNAVAILABLE, result)) {
+            // Probably the pool has no connection to spare. A short attempt notices an outage.
+            blocked.rest(batch.lane(), nowNanos);
+            all.forEach(write -> blocked.add(write, nowNanos));
             return true;
         }
-        Submission single = batch.submissions().getFirst();
+        if (batch.stage() == Stage.LOCK_WAIT && (contended || slow)) {
+            blocked.lostTurn(batch, startNanos, nowNanos);
+        }
+        if (all.size() == 1) {
+            return retrySingle(batch.stage(), all.getFirst(), result, nowNanos);
+        }
+        if (!contended && !slow && !refused) {
+            return false;
+        }
+        if (batch.inParts()) {
+            // No savepoint has caught this failure, so any of them may be at fault.
+            all.forEach(this::isolate);
+        } else if (batch.stage() == Stage.SHARED && !refused) {
+            queue(Stage.SHARED, new QueueId(all.getFirst().kind(), true)).addAll(all);
+        } else {
+            split(batch);
+        }
+        return true;
+    }
+
+    private boolean retrySingle(Stage stage, Submission single, Result result, long nowNanos) {
         if (failedAs(WriteFailed.Reason.CONFLICT, result) && ++single.conflicts == CONFLICT_ATTEMPTS) {
             return false;
         }
-        boolean retries = switch (batch.stage()) {
-            case MAIN, MAIN_RETRY, ALONE, RETRY -> contended;
-            case SHARED -> contended || slow;
-            // The wait may have used up its time, or the pool had no connection to spare.
-            case LOCK_WAIT -> contended || slow || failedAs(WriteFailed.Reason.UNAVAILABLE, result);
-        };
-        if (retries) {
-            add(stageAfter(batch.stage(), slow), single);
-            if (batch.stage() == Stage.LOCK_WAIT) {
-                single.starvingSinceNanos = nowNanos;
-                lostTurnEnds.put(QueueId.of(single), nowNanos);
-                if (contended) {
-                    lostTurnNanos = OptionalLong.of(startNanos);
+        boolean slow = failedAs(WriteFailed.Reason.TIMED_OUT, result);
+        if (isContention(result) && !stage.runsApplicationSql()) {
+            add(Stage.MAIN_RETRY, single);
+        } else if (isContention(result) || (slow && stage == Stage.LOCK_WAIT)) {
+            blocked.add(single, nowNanos);
+        } else if (slow && stage == Stage.SHARED) {
+            isolate(single);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /// Queues the writes that a transaction in parts has skipped.
+    void retrySkipped(Batch batch, List<Result> results, long startNanos, long nowNanos) {
+        if (batch.stage() == Stage.LOCK_WAIT && isContention(results.getFirst())) {
+            blocked.lostTurn(batch, startNanos, nowNanos);
+        }
+        int size = batch.submissions().size();
+        // The leader goes last, so that another write leads next.
+        for (int i = 1; i <= size; i++) {
+            Submission write = batch.submissions().get(i % size);
+            if (results.get(i % size) instanceof Result.Skipped(Result cause)) {
+                if (cause instanceof Result.Locked) {
+                    blocked.add(write, nowNanos);
+                } else {
+                    isolate(write);
                 }
-                if (isInLostTurn(nowNanos)) {
-                    starving.clear();
-                }
-            } else if (batch.stage() == Stage.RETRY && single.blocked && !isInLostTurn(nowNanos)) {
-                starving.add(single);
             }
         }
-        return retries;
     }
 
-    /// A turn that a deadlock has ended early still takes its time. PostgreSQL needs a second to detect each deadlock
-    /// between long waits, so a series of them would keep the rows from the short attempts.
-    private boolean isInLostTurn(long nowNanos) {
-        return lostTurnNanos.isPresent() && nowNanos - lostTurnNanos.getAsLong() < LOCK_WAIT_TIMEOUT.toNanos();
-    }
-
-    private Stage stageAfter(Stage stage, boolean slow) {
-        return switch (stage) {
-            case MAIN, MAIN_RETRY -> Stage.MAIN_RETRY;
-            case SHARED ->
-                slow || lockTimeout(Stage.ALONE).compareTo(SHARED_LOCK_TIMEOUT) > 0 ? Stage.ALONE : Stage.RETRY;
-            case ALONE, RETRY, LOCK_WAIT -> Stage.RETRY;
-        };
+    private void isolate(Submission write) {
+        write.shares = false;
+        add(Stage.ALONE, write);
     }
 
     /// Whether another transaction may have been in the way.
     static boolean isContention(Result result) {
-        return result instanceof Result.Locked || failedAs(WriteFailed.Reason.CONFLICT, result);
+        return isLocked(result) || failedAs(WriteFailed.Reason.CONFLICT, result);
+    }
+
+    static boolean isLocked(Result result) {
+        return result instanceof Result.Locked || result instanceof Result.Skipped(Result.Locked _);
     }
 
     private static boolean failedAs(WriteFailed.Reason reason, Result result) {
         return result instanceof WriteFailed failed && failed.reason() == reason;
     }
 
-    private void split(Batch batch, int partSize) {
-        QueueId source = batch.source();
-        boolean staysInQueue = batch.stage() == Stage.MAIN || source.split() != 0;
-        Deque<Submission> queue = queue(batch.stage(), staysInQueue ? source : new QueueId(source.kind(), ++lastGroup));
+    private void split(Batch batch) {
+        int partSize = Math.ceilDiv(batch.submissions().size(), SPLIT_FACTOR);
+        Deque<Submission> queue =
+                queue(batch.stage(), new QueueId(batch.submissions().getFirst().kind(), false));
         for (int i = 0; i < batch.submissions().size(); i++) {
             batch.submissions().get(i).group = i % partSize == 0 ? ++lastGroup : lastGroup;
         }

@@ -10,7 +10,6 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
-import dev.pando.entities.internal.commit.CommitQueues.Batch;
 import dev.pando.sql.internal.entities.MembershipStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
@@ -42,6 +41,8 @@ public record Committer(GroupDatabase database, Claimant claimant)
 
     private record Flush() implements Message {}
 
+    private record ReportOverdue() implements Message {}
+
     /// A renewal that has started at the given time.
     record Renewed(MembershipStore.Renewal renewal, long startNanos) implements Message {}
 
@@ -68,6 +69,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
         switch (message) {
             case Submit(Submission submission, boolean alone) -> state.add(submission, alone);
             case Flush _ -> state.flush();
+            case ReportOverdue _ -> state.reportOverdue();
             case Renewed renewed -> {
                 state.renewed = renewed;
                 state.flushLater();
@@ -102,6 +104,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
         private final Map<Pid, CommitAttempt> attempts = new LinkedHashMap<>();
         private final BitSet busyLanes = new BitSet();
         private boolean flushing;
+        private boolean reporting;
 
         /// The latest renewal, until the main lane is free. Its transaction may acquire shards or notice a restore.
         private @Nullable Renewed renewed;
@@ -118,6 +121,23 @@ public record Committer(GroupDatabase database, Claimant claimant)
             }
             queues.add(submission, alone);
             flushLater();
+            if (!submission.sql.isEmpty()) {
+                outcomes.watch(submission);
+                reportLater();
+            }
+        }
+
+        private void reportLater() {
+            if (!reporting && outcomes.isWatching()) {
+                reporting = true;
+                var _ = Self.sendAfter(Outcomes.REPORT_INTERVAL, new ReportOverdue());
+            }
+        }
+
+        private void reportOverdue() {
+            outcomes.reportOverdue();
+            reporting = false;
+            reportLater();
         }
 
         private void release(int shard) {
@@ -156,8 +176,8 @@ public record Committer(GroupDatabase database, Claimant claimant)
         }
 
         private void startIfFree(int lane) {
-            if (!busyLanes.get(lane) && queues.hasWork(Stage.LANES.get(lane))) {
-                start(queues.take(lane));
+            if (!busyLanes.get(lane)) {
+                queues.poll(lane, database.environment().nanos()).ifPresent(this::start);
             }
         }
 
@@ -202,7 +222,8 @@ public record Committer(GroupDatabase database, Claimant claimant)
             }
             busyLanes.clear(attempt.batch.lane());
             switch (attempt.ending()) {
-                case CommitAttempt.Committed(List<Result> results) -> committed(attempt.batch, results);
+                case CommitAttempt.Committed(List<Result> results) ->
+                    committed(attempt.batch, results, attempt.startNanos);
                 case CommitAttempt.RolledBack(Result result) -> rolledBack(attempt.batch, result, attempt.startNanos);
                 case CommitAttempt.Unanswered(String cause, boolean inDoubt) -> unanswered(attempt, cause, inDoubt);
             }
@@ -210,7 +231,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
             return true;
         }
 
-        private void committed(Batch batch, List<Result> results) {
+        private void committed(Batch batch, List<Result> results, long startNanos) {
             List<Submission> deferred = new ArrayList<>();
             for (int i = 0; i < batch.submissions().size(); i++) {
                 Submission submission = batch.submissions().get(i);
@@ -225,20 +246,27 @@ public record Committer(GroupDatabase database, Claimant claimant)
                 }
                 if (result instanceof Result.Deferred) {
                     deferred.add(submission);
+                } else if (result instanceof Result.Skipped) {
+                    submission.hasMetLock |= CommitQueues.isLocked(result);
                 } else {
                     outcomes.answer(submission, result);
                 }
             }
             if (batch.stage() == Stage.MAIN) {
                 queues.defer(batch, deferred);
+            } else if (batch.inParts()) {
+                queues.retrySkipped(
+                        batch, results, startNanos, database.environment().nanos());
             }
         }
 
         private void rolledBack(Batch batch, Result result, long startNanos) {
             if (result instanceof Result.Rewound && batch.stage() == Stage.MAIN) {
                 shards.loseAll();
-            } else if (result instanceof Result.Locked && batch.pause().isPositive()) {
-                outcomes.metLock(batch.submissions().getFirst());
+            } else if (result instanceof Result.Locked && batch.submissions().size() == 1) {
+                batch.submissions().getFirst().hasMetLock = true;
+                outcomes.watch(batch.submissions().getFirst());
+                reportLater();
             }
             if (!queues.retry(batch, result, startNanos, database.environment().nanos())) {
                 batch.submissions().forEach(submission -> outcomes.answer(submission, result));

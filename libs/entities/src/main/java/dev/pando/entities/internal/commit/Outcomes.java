@@ -1,27 +1,39 @@
 package dev.pando.entities.internal.commit;
 
 import dev.pando.core.Self;
+import dev.pando.core.internal.LogLimiter;
 import dev.pando.entities.internal.base.Problems;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
 import dev.pando.sql.internal.entities.Write;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reports the fate of operations to their processes, to health checks and to the log.
-record Outcomes(GroupDatabase database) {
+final class Outcomes {
 
     private static final Logger log = LoggerFactory.getLogger(Outcomes.class);
 
-    /// A shorter wait for a lock is ordinary.
-    private static final Duration LOCK_TOLERANCE = Duration.ofSeconds(2);
+    static final Duration REPORT_INTERVAL = Duration.ofMillis(250);
 
-    private static final Duration FAILURE_REPORT_LIFETIME = Duration.ofSeconds(15);
+    /// A shorter wait is ordinary.
+    private static final Duration WAIT_TOLERANCE = Duration.ofSeconds(2);
 
-    /// Longer than a round of retries. The outcome ends the report.
-    private static final Duration LOCK_REPORT_LIFETIME = Duration.ofMinutes(1);
+    private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration REPORT_LIFETIME = Duration.ofSeconds(15);
+
+    private final GroupDatabase database;
+    private final Set<Submission> watched = new LinkedHashSet<>();
+    private final LogLimiter overdueLog = new LogLimiter(LOG_INTERVAL);
+
+    Outcomes(GroupDatabase database) {
+        this.database = database;
+    }
 
     /// Sends the final result of an operation.
     void answer(Submission submission, Result result) {
@@ -57,40 +69,66 @@ record Outcomes(GroupDatabase database) {
         if (!submission.sql.isEmpty()
                 && (abort instanceof Abort.NotRun || abort instanceof Abort.InDoubt)
                 && database.lease().outage().isEmpty()) {
-            submission.blocked = false;
-            report(submission, "cannot commit its write: " + abort.cause(), FAILURE_REPORT_LIFETIME);
+            submission.overdue = false;
+            String detail = "cannot commit its write: " + abort.cause();
+            if (report(submission, detail)) {
+                log.warn("{} {}. It is retried", submission, detail);
+            }
         }
         send(submission, new Committer.Failed(abort));
     }
 
-    /// Notes that an operation has met a lock in a transaction of its own.
-    void metLock(Submission submission) {
-        if (database.environment().nanos() - submission.sinceNanos > LOCK_TOLERANCE.toNanos()) {
-            if (!submission.blocked) {
+    /// Lets [#reportOverdue] report an operation until it has an outcome, wherever it waits.
+    void watch(Submission submission) {
+        watched.add(submission);
+    }
+
+    boolean isWatching() {
+        return !watched.isEmpty();
+    }
+
+    void reportOverdue() {
+        long now = database.environment().nanos();
+        List<Submission> overdue = watched.stream()
+                .filter(submission -> now - submission.sinceNanos > WAIT_TOLERANCE.toNanos())
+                .toList();
+        for (Submission submission : overdue) {
+            submission.overdue = true;
+            if (submission.hasMetLock && !submission.blocked) {
                 submission.blocked = true;
                 submission.onBlocked.run();
             }
-            String detail = submission.sql.isEmpty()
-                    ? "waits for a row that another session of the database has locked"
-                    : "has a write that waits for a lock of another session of the database";
-            report(submission, detail, LOCK_REPORT_LIFETIME);
+            if (report(submission, describeWait(submission)) && overdueLog.tryAcquire(now)) {
+                log.warn(
+                        "{} {}. Commits that have waited for over {} s: {}",
+                        submission,
+                        describeWait(submission),
+                        WAIT_TOLERANCE.toSeconds(),
+                        overdue.size());
+            }
         }
     }
 
-    private void report(Submission submission, String detail, Duration lifetime) {
-        submission.entity().ifPresent(entity -> {
-            if (database.environment().problems().report(Problems.Type.FAILING, entity, detail, lifetime)) {
-                log.warn(
-                        "{} {}. It is retried{}",
-                        entity,
-                        detail,
-                        submission.blocked ? "; pg_stat_activity lists that session" : "");
-            }
-        });
+    private static String describeWait(Submission submission) {
+        if (submission.sql.isEmpty()) {
+            return "waits for a row that another session of the database has locked";
+        }
+        return submission.hasMetLock
+                ? "has a write that waits for a lock of another session of the database"
+                : "has a write that is slow, or waits for other writes or for the database";
+    }
+
+    /// Returns whether the problem is new.
+    private boolean report(Submission submission, String detail) {
+        return submission.entity().isPresent()
+                && database.environment()
+                        .problems()
+                        .report(Problems.Type.FAILING, submission.entity().get(), detail, REPORT_LIFETIME);
     }
 
     private void send(Submission submission, Committer.Outcome outcome) {
-        if (submission.blocked) {
+        watched.remove(submission);
+        if (submission.overdue) {
             submission
                     .entity()
                     .ifPresent(entity -> database.environment().problems().clear(Problems.Type.FAILING, entity));

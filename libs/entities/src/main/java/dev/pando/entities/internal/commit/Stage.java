@@ -1,8 +1,10 @@
 package dev.pando.entities.internal.commit;
 
+import java.util.ArrayList;
 import java.util.List;
-/// A class of transactions, with lanes and limits of its own. [CommitQueues] has the design note.
+import java.util.stream.Stream;
 
+/// A class of transactions, with lanes and limits of its own. [CommitQueues] has the design note.
 enum Stage {
     /// The group commit of all operations without the application's SQL.
     MAIN(1000, 16 << 20),
@@ -12,15 +14,18 @@ enum Stage {
     SHARED(200, 4 << 20),
     /// One commit with code or with a slow statement.
     ALONE(1, 0),
-    /// One commit whose SQL has met a lock.
-    RETRY(1, 0),
-    /// The blocked write that has waited longest. It keeps its place in the queue of the lock.
-    LOCK_WAIT(1, 0);
+    /// A short attempt of [BlockedWrites].
+    RETRY(200, 4 << 20),
+    /// An attempt of [BlockedWrites] that keeps its place in the queue of a lock.
+    LOCK_WAIT(200, 4 << 20);
 
     static final int MAIN_LANE = 0;
 
     /// The stage of each lane. A lane runs one transaction at a time. Free lanes take their work in this order.
     static final List<Stage> LANES = List.of(MAIN, SHARED, ALONE, ALONE, ALONE, LOCK_WAIT, RETRY, MAIN_RETRY);
+
+    /// These lanes of [#ALONE] run [#LOCK_WAIT] while they have no work of their own.
+    static final List<Integer> HELPING_LANES = List.of(3, 4);
 
     // The limits of a transaction with several operations.
     final int statementsMax;
@@ -29,6 +34,23 @@ enum Stage {
     Stage(int statementsMax, long bytesMax) {
         this.statementsMax = statementsMax;
         this.bytesMax = bytesMax;
+    }
+
+    /// The first candidates that fit into one transaction, and at least one.
+    List<Submission> fill(Stream<Submission> candidates) {
+        List<Submission> taken = new ArrayList<>();
+        int statements = 0;
+        long bytes = 0;
+        for (var each = candidates.iterator(); each.hasNext(); ) {
+            Submission next = each.next();
+            statements += next.statements();
+            bytes += next.operation.bytes();
+            if (!taken.isEmpty() && (statements > statementsMax || bytes > bytesMax)) {
+                break;
+            }
+            taken.add(next);
+        }
+        return taken;
     }
 
     boolean runsApplicationSql() {

@@ -4,6 +4,7 @@ import dev.pando.core.Pid;
 import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Write;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +28,24 @@ final class Submission {
     /// It shares a transaction only with its neighbours of the same group.
     long group = ANY_GROUP;
 
+    /// Whether its SQL may run in one transaction with that of other entities.
+    boolean shares;
+
+    boolean hasMetLock;
+
     /// Whether it has been reported as waiting for a lock.
     boolean blocked;
 
-    /// Since when it has had no turn in [Stage#LOCK_WAIT].
+    /// Whether a health check names it because of its age.
+    boolean overdue;
+
+    /// The service that it has attained in [BlockedWrites]. A turn counts as one retry.
+    Duration waited = Duration.ZERO;
+
+    /// Whether it has led a turn in [Stage#LOCK_WAIT] in vain.
+    boolean hasLostTurn;
+
+    /// Since when it has had no such turn.
     long starvingSinceNanos;
 
     /// The serialization failures that it has had alone.
@@ -48,6 +63,11 @@ final class Submission {
     /// The entity that commits; empty for other operations.
     Optional<Key> entity() {
         return operation instanceof Operation.Commit commit ? Optional.of(commit.key()) : Optional.empty();
+    }
+
+    /// The kind of entity whose SQL it has; empty without SQL.
+    String kind() {
+        return sql.isEmpty() ? "" : entity().orElseThrow().kind();
     }
 
     /// Its share of [Stage#statementsMax].

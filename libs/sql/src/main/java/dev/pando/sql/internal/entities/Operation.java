@@ -136,10 +136,19 @@ public sealed interface Operation {
     /// Its transaction commits whole or not at all: if a token is not current, all operations give [Result.Fenced].
     /// If the SQL fails, they give [Result.WriteFailed].
     ///
+    /// With parts, the store may instead give [Result.Skipped] to a commit whose statements fail, and commit
+    /// the others. Only the first part then waits for locks.
+    ///
     /// @param timeout for all of the SQL; at most [Write#TIMEOUT_MAX]
     /// @param queuesForLock whether it probably waits for seconds, and so runs only on a spare connection
+    /// @param parts the number of statements of each commit, in their order; or empty
     record Writes(
-            List<Write> sql, Duration lockTimeout, Duration statementTimeout, Duration timeout, boolean queuesForLock)
+            List<Write> sql,
+            Duration lockTimeout,
+            Duration statementTimeout,
+            Duration timeout,
+            boolean queuesForLock,
+            List<Integer> parts)
             implements Operation {
 
         /// A transaction has at most one, as its last operation.

@@ -43,12 +43,18 @@ public sealed interface Result {
 
         public enum Reason {
             REFUSED,
-            /// A serialization failure, which another attempt may or may not have.
+            /// A serialization failure or an early cancellation, which another attempt may or may not have.
             CONFLICT,
             TIMED_OUT,
             UNAVAILABLE
         }
     }
+
+    /// The transaction has gone on without this commit, see [Operation.Writes#parts]. If it skips all commits, its
+    /// other operations give this too.
+    ///
+    /// @param cause [Locked] or [WriteFailed]
+    record Skipped(Result cause) implements Result {}
 
     /// Earlier loads of the transaction have reached [Operation.Load#BYTES_MAX], so this one must be repeated.
     record Deferred() implements Result {}

@@ -5,6 +5,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The application's part of a transaction of Pando. See [Database#runAfter].
 ///
@@ -13,7 +15,7 @@ import java.util.List;
 /// @param timeout for the whole part; at most [#TIMEOUT_MAX]
 /// @param runsCode whether the application's code gets the connection, and may pause between statements
 /// @param queuesForLock whether it probably waits for seconds. It is then [Reason#UNAVAILABLE] unless the
-///     [ConnectionBudget] has a connection to spare
+///     [ConnectionBudget] has a connection to spare, and a [LockWatch] may end its wait early
 public record ApplicationSql(
         Body body,
         Duration lockTimeout,
@@ -26,15 +28,23 @@ public record ApplicationSql(
 
     public sealed interface Body {}
 
+    public sealed interface Part extends Body {}
+
+    /// Independent parts for PostgreSQL, each under a savepoint. The transaction goes on without those that fail. Only
+    /// the first waits for locks, so no part keeps its rows locked while another one waits.
+    ///
+    /// @param onSkipped gets the failure and the index of each such part
+    public record Parts(List<Part> parts, ObjIntConsumer<Failure> onSkipped) implements Body {}
+
     /// Runs its statements itself, on a [LentConnection].
     @FunctionalInterface
-    public non-sealed interface Steps extends Body {
+    public non-sealed interface Steps extends Part {
         void run(Connection connection) throws Exception;
     }
 
     /// Statements for PostgreSQL that [only change rows][SqlText#onlyChangesRows] and are
     /// [self-delimiting][SqlText#isSelfDelimiting]. They share one round trip with the start of the transaction.
-    public record Script(List<String> statements, Parameters parameters) implements Body {}
+    public record Script(List<String> statements, Parameters parameters) implements Part {}
 
     /// Binds the parameters of all statements of a [Script].
     @FunctionalInterface
@@ -47,7 +57,8 @@ public record ApplicationSql(
         REFUSED,
         /// Another transaction was in the way.
         LOCKED,
-        /// A serialization failure on PostgreSQL. At READ COMMITTED it often comes from a trigger, and may never pass.
+        /// A serialization failure or an early cancellation on PostgreSQL. It may never pass: at READ COMMITTED, the
+        /// former often comes from a trigger.
         CONFLICT,
         TIMED_OUT,
         UNAVAILABLE
@@ -60,7 +71,7 @@ public record ApplicationSql(
 
         private final Reason reason;
 
-        Failure(Reason reason, String message, Exception cause) {
+        Failure(Reason reason, String message, @Nullable Exception cause) {
             super(message, cause);
             this.reason = reason;
         }

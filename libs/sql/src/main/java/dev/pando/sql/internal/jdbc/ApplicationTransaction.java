@@ -9,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.sql.SQLTimeoutException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,25 +35,41 @@ final class ApplicationTransaction {
         select set_config('statement_timeout', '0', true), set_config('role', current_setting('pando.role'), true)
         """;
 
+    /// A lock timeout of 0 would mean none.
+    private static final String WITHOUT_WAITS = "set local lock_timeout = 1; set local statement_timeout = 100";
+
+    /// Deferred constraints are checked for all parts at once, so a short wait is cheaper than a failure.
+    private static final String WITH_SHORT_WAITS = "set local lock_timeout = 100; set local statement_timeout = 1000";
+
+    /// No further part starts this long after the first, because the earlier ones hold their locks.
+    private static final Duration LATER_PARTS_TIMEOUT = Duration.ofMillis(500);
+
+    private static final String SAVEPOINT = "savepoint pando_write";
+    private static final String RELEASE = "release " + SAVEPOINT;
+
     /// A statement may end in a comment.
     private static final String SEPARATOR = "\n;";
 
     private static final String ABORTED = "25P02";
     private static final String IDLE_TOO_LONG = "25P03";
+    private static final String TRANSACTION_TIMEOUT = "25P04";
     private static final String SERIALIZATION_FAILURE = "40001";
     private static final String DISK_FULL = "53100";
     private static final String SYSTEM_ERRORS = "58";
 
     private final ApplicationSql sql;
+    private final Transactions transactions;
+    private Optional<LockWatch> watch = Optional.empty();
     private boolean timedOut;
     private @Nullable Failure failure;
 
-    ApplicationTransaction(ApplicationSql sql) {
+    ApplicationTransaction(ApplicationSql sql, Transactions transactions) {
+        this.transactions = transactions;
         this.sql = sql;
     }
 
     /// @throws Transactions.Failure if the outcome is unknown
-    <T> T run(Transactions transactions, Database.Work<T> last) throws Failure, Transactions.Failure {
+    <T> T run(Database.Work<T> last) throws Failure, Transactions.Failure {
         try {
             return transactions
                     .inSession(
@@ -82,6 +99,12 @@ final class ApplicationTransaction {
                 : session.connection();
         begin(session);
         var lent = new LentConnection(connection, session.product());
+        if (sql.queuesForLock() && session.product() == Product.POSTGRES) {
+            watch = Optional.of(new LockWatch(
+                    transactions, session, sql.body() instanceof ApplicationSql.Parts, lent::cancelStatement));
+            watch.get().start();
+        }
+        long start = session.nanos();
         try {
             runBody(session, lent);
             handOver(session, lent);
@@ -91,9 +114,11 @@ final class ApplicationTransaction {
                     && Transactions.SESSION_EXPIRED.equals(error.getSQLState())) {
                 throw error;
             }
-            failure = classify(e, lent, session.product());
+            failure = classify(e, lent, session, start);
             rollBack(session, lent, failure);
             return Optional.empty();
+        } finally {
+            watch.ifPresent(LockWatch::stop);
         }
         T result = session.committing(last);
         session.commit();
@@ -103,12 +128,11 @@ final class ApplicationTransaction {
     private void begin(Session session) throws SQLException {
         session.begin(new TransactionControl.Options(
                 Database.Mode.SELF_CONTAINED, Session.STATEMENT_TIMEOUT, Optional.empty(), false));
+        // The release of the savepoint fails if code has ended the transaction on the driver's own connection.
         if (session.product() == Product.POSTGRES && !isScript()) {
-            Sql.execute(session.connection(), settings(session));
-        }
-        if (sql.runsCode()) {
-            // Its release fails if the code has reached the driver's connection, and has ended the transaction there.
-            Sql.execute(session.connection(), "savepoint pando_write");
+            Sql.execute(session.connection(), settings(session) + (sql.runsCode() ? SEPARATOR + SAVEPOINT : ""));
+        } else if (sql.runsCode()) {
+            Sql.execute(session.connection(), SAVEPOINT);
         }
     }
 
@@ -129,7 +153,8 @@ final class ApplicationTransaction {
         try {
             switch (sql.body()) {
                 case ApplicationSql.Steps steps -> steps.run(lent.connection());
-                case ApplicationSql.Script script -> runScript(session, lent, script);
+                case ApplicationSql.Script script -> runScript(session, lent, script, settings(session), HAND_OVER);
+                case ApplicationSql.Parts parts -> runParts(session, lent, parts);
             }
         } finally {
             timedOut = !deadline.cancel();
@@ -139,8 +164,55 @@ final class ApplicationTransaction {
         }
     }
 
-    private void runScript(Session session, LentConnection lent, ApplicationSql.Script script) throws SQLException {
-        String text = String.join(SEPARATOR, settings(session), String.join(SEPARATOR, script.statements()), HAND_OVER);
+    private void runParts(Session session, LentConnection lent, ApplicationSql.Parts parts) throws Exception {
+        runPart(session, lent, parts, 0);
+        watch.ifPresent(LockWatch::stop);
+        Sql.execute(session.connection(), WITHOUT_WAITS);
+        long start = session.nanos();
+        for (int i = 1; i < parts.parts().size(); i++) {
+            if (session.nanos() - start < LATER_PARTS_TIMEOUT.toNanos()) {
+                runPart(session, lent, parts, i);
+            } else {
+                parts.onSkipped().accept(new Failure(Reason.LOCKED, "", null), i);
+            }
+        }
+        Sql.execute(session.connection(), WITH_SHORT_WAITS);
+    }
+
+    private void runPart(Session session, LentConnection lent, ApplicationSql.Parts parts, int index) throws Exception {
+        long start = session.nanos();
+        try {
+            switch (parts.parts().get(index)) {
+                case ApplicationSql.Script script -> runScript(session, lent, script, SAVEPOINT, RELEASE);
+                case ApplicationSql.Steps steps -> {
+                    Sql.execute(session.connection(), SAVEPOINT);
+                    steps.run(lent.connection());
+                    Sql.execute(session.connection(), RELEASE);
+                }
+            }
+        } catch (SQLException e) {
+            Failure skipped = classify(e, lent, session, start);
+            if (skipped.reason() == Reason.UNAVAILABLE || !tryToUndoPart(session)) {
+                throw e;
+            }
+            parts.onSkipped().accept(skipped, index);
+        }
+    }
+
+    /// The error may have ended the session, or have come before the savepoint.
+    private static boolean tryToUndoPart(Session session) {
+        try {
+            Sql.execute(session.connection(), "rollback to " + SAVEPOINT + SEPARATOR + RELEASE);
+            return true;
+        } catch (SQLException _) {
+            return false;
+        }
+    }
+
+    private static void runScript(
+            Session session, LentConnection lent, ApplicationSql.Script script, String before, String after)
+            throws SQLException {
+        String text = String.join(SEPARATOR, before, String.join(SEPARATOR, script.statements()), after);
         try (PreparedStatement statement = session.connection().prepareStatement(text)) {
             lent.watch(statement);
             script.parameters().bind(statement);
@@ -155,11 +227,13 @@ final class ApplicationTransaction {
     private void handOver(Session session, LentConnection lent) throws SQLException {
         lent.requireNoMisuse();
         lent.takeBack();
-        if (sql.runsCode()) {
-            Sql.execute(session.connection(), "release savepoint pando_write");
-        }
         if (session.product() == Product.POSTGRES && !isScript()) {
-            Sql.execute(session.connection(), HAND_OVER);
+            try (Statement statement = session.connection().createStatement()) {
+                lent.watch(statement);
+                statement.execute((sql.runsCode() ? RELEASE + SEPARATOR : "") + HAND_OVER);
+            }
+        } else if (sql.runsCode()) {
+            Sql.execute(session.connection(), RELEASE);
         }
     }
 
@@ -176,23 +250,32 @@ final class ApplicationTransaction {
         }
     }
 
-    private Failure classify(Exception thrown, LentConnection lent, Product product) {
+    private Failure classify(Exception thrown, LentConnection lent, Session session, long startNanos) {
+        Duration elapsed = Duration.ofNanos(session.nanos() - startNanos);
         Optional<SQLException> error = SqlFailures.first(thrown) instanceof SQLException own && !isAborted(own)
                 ? Optional.of(own)
                 : lent.lastError();
         Reason reason = timedOut
                 ? Reason.TIMED_OUT
-                : error.map(found -> reasonOf(found, product)).orElse(Reason.REFUSED);
+                : error.map(found -> reasonOf(found, session.product(), elapsed))
+                        .orElse(Reason.REFUSED);
         return new Failure(reason, error.map(ApplicationTransaction::describe).orElse(""), thrown);
     }
 
-    private static Reason reasonOf(SQLException error, Product product) {
+    private Reason reasonOf(SQLException error, Product product, Duration elapsed) {
         String state = SqlErrors.state(error);
         if (SqlFailures.isLostServer(error)
                 || Stream.of(IDLE_TOO_LONG, DISK_FULL, SYSTEM_ERRORS).anyMatch(state::startsWith)) {
             return Reason.UNAVAILABLE;
         }
         if (state.equals(Session.QUERY_CANCELED)) {
+            if (watch.filter(LockWatch::hasCancelled).isPresent()) {
+                return Reason.LOCKED;
+            }
+            // PostgreSQL can report a lock timeout as a cancellation, if the lock is granted at the same moment.
+            return elapsed.compareTo(sql.statementTimeout()) < 0 ? Reason.CONFLICT : Reason.TIMED_OUT;
+        }
+        if (state.equals(TRANSACTION_TIMEOUT)) {
             return Reason.TIMED_OUT;
         }
         if (product == Product.POSTGRES && state.equals(SERIALIZATION_FAILURE)) {

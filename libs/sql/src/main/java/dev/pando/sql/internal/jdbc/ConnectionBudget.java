@@ -58,13 +58,14 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
         return Math.max(1, ordinaryPlaces(held) - 1);
     }
 
-    /// Whether a write may wait for a lock on a further connection. That must leave one to the application, and must
-    /// not be the last one for leases or for other writes.
+    /// Whether a write may wait for a lock on a further connection. Such waits leave the application half of what is
+    /// not reserved, and never take the last connection for leases or for other writes.
     ///
     /// @param free the connections that the pool could lend now
-    boolean admitsLockWait(int held, int free) {
+    /// @param waiting the connections on which writes wait already
+    boolean admitsLockWait(int held, int free, int waiting) {
         return reserve() >= DEFAULT_RESERVE
-                ? held >= DEFAULT_RESERVE && capacity - reserve() >= 2
+                ? held >= DEFAULT_RESERVE && capacity - reserve() >= 2 * (waiting + 1)
                 : free >= AMPLE_CAPACITY;
     }
 }

@@ -145,6 +145,10 @@ final class LentConnection {
     /// Refuses all further calls, and cancels a statement that is running.
     void cancel() {
         revoked = true;
+        cancelStatement();
+    }
+
+    void cancelStatement() {
         for (Statement statement : open) {
             try {
                 statement.cancel();

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
@@ -66,6 +67,7 @@ final class PoolReserve implements Sessions {
     private final Set<Session> idle = new LinkedHashSet<>();
     private final Set<Session> inOrdinaryUse = new LinkedHashSet<>();
     private final Set<Session> inApplicationUse = new LinkedHashSet<>();
+    private final Set<Session> inLockWait = new LinkedHashSet<>();
     private final List<Waiter> waiters = new ArrayList<>();
 
     /// The sessions that go back to the pool once the lock is released.
@@ -73,6 +75,7 @@ final class PoolReserve implements Sessions {
 
     private ConnectionBudget budget;
     private int borrowing;
+    private int borrowingForLockWait;
     private long refills;
     private boolean closed;
 
@@ -128,13 +131,28 @@ final class PoolReserve implements Sessions {
     private Session borrowBesideReserve() throws SQLException {
         lock.lock();
         try {
-            if (closed || !budget.admitsLockWait(held.size(), pool.capacity(0))) {
+            if (closed
+                    || !budget.admitsLockWait(
+                            held.size(), pool.capacity(0), inLockWait.size() + borrowingForLockWait)) {
                 throw new SQLTransientConnectionException("the pool has no connection to spare");
             }
+            borrowingForLockWait++;
         } finally {
             unlock();
         }
-        return Session.open(host, source, Pool.SPARE_TIMEOUT);
+        Optional<Session> borrowed = Optional.empty();
+        try {
+            borrowed = Optional.of(Session.open(host, source, Pool.SPARE_TIMEOUT));
+            return borrowed.get();
+        } finally {
+            lock.lock();
+            try {
+                borrowingForLockWait--;
+                borrowed.ifPresent(inLockWait::add);
+            } finally {
+                unlock();
+            }
+        }
     }
 
     private Session await(Use use) throws SQLException {
@@ -178,6 +196,7 @@ final class PoolReserve implements Sessions {
         try {
             inOrdinaryUse.remove(session);
             inApplicationUse.remove(session);
+            inLockWait.remove(session);
             if (reusable && !closed && held.containsKey(session)) {
                 idle.add(session);
             } else {

@@ -53,7 +53,7 @@ public final class RetryingDatabase implements Database {
     @Override
     public <T> T runAfter(ApplicationSql first, Work<T> work) throws ApplicationSql.Failure {
         try {
-            return new ApplicationTransaction(first).run(transactions, work);
+            return new ApplicationTransaction(first, transactions).run(work);
         } catch (Transactions.Failure e) {
             throw translate(e);
         }

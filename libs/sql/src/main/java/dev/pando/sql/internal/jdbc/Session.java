@@ -211,6 +211,10 @@ public final class Session implements AutoCloseable {
                 "the database has not confirmed a commit within " + timeout.toMillis() + " ms", QUERY_CANCELED);
     }
 
+    long nanos() {
+        return host.clock().nanos();
+    }
+
     Scheduler.Timer after(Duration delay, String name, Runnable task) {
         Scheduler scheduler = host.scheduler();
         return scheduler.at(host.clock().nanos() + delay.toNanos(), () -> scheduler.start(name, task));

@@ -180,6 +180,16 @@ final class PoolReserveTest {
     }
 
     @Test
+    void lockWaitsLeaveTheApplicationHalfOfWhatIsNotReserved() throws SQLException {
+        PoolReserve reserve = reserveOf(6);
+        var waiting = List.of(reserve.take(Sessions.Use.LOCK_WAIT), reserve.take(Sessions.Use.LOCK_WAIT));
+
+        assertThatThrownBy(() -> reserve.take(Sessions.Use.LOCK_WAIT)).hasMessageContaining("no connection to spare");
+        reserve.giveBack(waiting.getFirst(), true);
+        assertThat(reserve.take(Sessions.Use.LOCK_WAIT)).isNotIn(waiting);
+    }
+
+    @Test
     void aSmallPoolHasNoConnectionForALockWait() throws SQLException {
         PoolReserve reserve = reserveOf(3);
 

@@ -9,7 +9,6 @@ import dev.pando.sql.internal.entities.JobStore;
 import dev.pando.sql.internal.entities.MembershipStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
-import dev.pando.sql.internal.jdbc.ApplicationSql;
 import dev.pando.sql.internal.jdbc.Database.Mode;
 import dev.pando.sql.internal.jdbc.Lazy;
 import java.sql.Connection;
@@ -114,11 +113,10 @@ public final class JdbcEntityStore implements EntityStore {
         }
         Optional<Operation.Writes> writes = Operation.Writes.among(operations);
         if (writes.isPresent()) {
-            return executeAfter(
-                    new WriteStatements(writes.get(), operations, database().product()),
-                    holder,
-                    Columns.micros(now),
-                    operations);
+            return new WriteStatements(writes.get(), operations, database().product())
+                    .runBefore(
+                            database().transactions(),
+                            (connection, rest) -> executeAfterWrites(connection, holder, Columns.micros(now), rest));
         }
         if (database().isPostgres()) {
             var batch = new PostgresBatch(database().cluster(), floors, holder, Columns.micros(now), operations);
@@ -133,30 +131,25 @@ public final class JdbcEntityStore implements EntityStore {
                         (sql, cluster) -> new SerialBatch(sql, cluster, Columns.micros(now)).run(holder, operations));
     }
 
-    private List<Result> executeAfter(WriteStatements writes, Holder holder, long now, List<Operation> operations) {
-        try {
-            return writes.runBefore(database().transactions(), connection -> {
-                if (database().isPostgres()) {
-                    return new PostgresBatch(database().cluster(), floors, holder, now, operations)
-                            .run(connection, database().transactions().begin());
-                }
-                List<Result> results = database()
-                        .runOn(
-                                connection,
-                                Mode.WRITE,
-                                (sql, cluster) -> new SerialBatch(sql, cluster, now).run(holder, operations));
-                Optional<Result> refusal = results.stream()
-                        .filter(result -> !(result instanceof Result.Done))
-                        .findFirst();
-                if (refusal.isEmpty()) {
-                    return results;
-                }
-                connection.rollback();
-                return Collections.nCopies(operations.size(), refusal.get());
-            });
-        } catch (ApplicationSql.Failure failure) {
-            return Collections.nCopies(operations.size(), writes.resultOf(failure));
+    private List<Result> executeAfterWrites(Connection connection, Holder holder, long now, List<Operation> operations)
+            throws SQLException {
+        if (database().isPostgres()) {
+            return new PostgresBatch(database().cluster(), floors, holder, now, operations)
+                    .run(connection, database().transactions().begin());
         }
+        List<Result> results = database()
+                .runOn(
+                        connection,
+                        Mode.WRITE,
+                        (sql, cluster) -> new SerialBatch(sql, cluster, now).run(holder, operations));
+        Optional<Result> refusal = results.stream()
+                .filter(result -> !(result instanceof Result.Done))
+                .findFirst();
+        if (refusal.isEmpty()) {
+            return results;
+        }
+        connection.rollback();
+        return Collections.nCopies(operations.size(), refusal.get());
     }
 
     @Override

@@ -16,9 +16,13 @@ import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the [Write]s of one transaction in their order.
@@ -34,7 +38,14 @@ final class WriteStatements {
 
     private static final int SCRIPT_PARAMETERS_MAX = Short.MAX_VALUE;
 
+    /// Pando's part of the transaction, which also ends it.
+    @FunctionalInterface
+    interface Store {
+        List<Result> run(Connection connection, List<Operation> operations) throws SQLException;
+    }
+
     private final Operation.Writes writes;
+    private final List<Operation> operations;
     private final Product product;
     private final boolean isShared;
     private @Nullable String running;
@@ -42,14 +53,63 @@ final class WriteStatements {
     /// @param operations all of the transaction
     WriteStatements(Operation.Writes writes, List<Operation> operations, Product product) {
         this.writes = writes;
+        this.operations = operations;
         this.product = product;
         this.isShared =
                 operations.stream().filter(Operation.Commit.class::isInstance).count() > 1;
     }
 
-    /// Runs the writes and then the work in one transaction, see [Database#runAfter].
-    <T> T runBefore(Database database, Database.Work<T> work) throws ApplicationSql.Failure {
-        Optional<ApplicationSql.Script> script = asScript();
+    /// Runs the writes and then the operations in one transaction, see [Database#runAfter].
+    List<Result> runBefore(Database database, Store store) {
+        try {
+            // SQLite has one lock for all parts.
+            return writes.parts().isEmpty() || product != Product.POSTGRES
+                    ? runWhole(database, connection -> store.run(connection, operations))
+                    : runInParts(database, store);
+        } catch (ApplicationSql.Failure failure) {
+            return Collections.nCopies(operations.size(), resultOf(failure));
+        }
+    }
+
+    private List<Result> runInParts(Database database, Store store) throws ApplicationSql.Failure {
+        List<ApplicationSql.Part> parts = new ArrayList<>();
+        int start = 0;
+        for (int size : writes.parts()) {
+            List<Write> sql = writes.sql().subList(start, start + size);
+            Optional<ApplicationSql.Script> script = asScript(sql);
+            parts.add(script.isPresent() ? script.get() : asSteps(sql));
+            start += size;
+        }
+        int[] commits = IntStream.range(0, operations.size())
+                .filter(i -> operations.get(i) instanceof Operation.Commit)
+                .toArray();
+        NavigableMap<Integer, Result> skipped = new TreeMap<>();
+        var body = new ApplicationSql.Parts(
+                parts, (failure, part) -> skipped.put(commits[part], new Result.Skipped(resultOf(failure))));
+        return database.runAfter(withBody(body), connection -> storeWithout(skipped, store, connection));
+    }
+
+    /// @param skipped by the positions of the operations
+    private List<Result> storeWithout(NavigableMap<Integer, Result> skipped, Store store, Connection connection)
+            throws SQLException {
+        List<Operation> rest = new ArrayList<>(operations);
+        skipped.descendingKeySet().forEach(position -> rest.remove(position.intValue()));
+        List<Result> results = new ArrayList<>();
+        if (skipped.size() == writes.parts().size()) {
+            connection.rollback();
+            results.addAll(Collections.nCopies(rest.size(), skipped.firstEntry().getValue()));
+        } else {
+            results.addAll(store.run(connection, rest));
+            if (!(results.getLast() instanceof Result.Done)) {
+                return Collections.nCopies(operations.size(), results.getLast());
+            }
+        }
+        skipped.forEach(results::add);
+        return results;
+    }
+
+    private <T> T runWhole(Database database, Database.Work<T> work) throws ApplicationSql.Failure {
+        Optional<ApplicationSql.Script> script = asScript(writes.sql());
         if (script.isPresent()) {
             try {
                 return database.runAfter(withBody(script.get()), work);
@@ -64,16 +124,20 @@ final class WriteStatements {
                 }
             }
         }
-        return database.runAfter(withBody((ApplicationSql.Steps) this::runInSteps), work);
+        return database.runAfter(withBody(asSteps(writes.sql())), work);
     }
 
-    private Optional<ApplicationSql.Script> asScript() {
-        if (product != Product.POSTGRES || writes.sql().size() > SCRIPT_STATEMENTS_MAX) {
+    private ApplicationSql.Steps asSteps(List<Write> sql) {
+        return connection -> runInSteps(connection, sql);
+    }
+
+    private Optional<ApplicationSql.Script> asScript(List<Write> sql) {
+        if (product != Product.POSTGRES || sql.size() > SCRIPT_STATEMENTS_MAX) {
             return Optional.empty();
         }
         List<String> statements = new ArrayList<>();
         List<@Nullable Object> parameters = new ArrayList<>();
-        for (Write write : writes.sql()) {
+        for (Write write : sql) {
             if (!(write instanceof Write.Statement statement) || !statement.fitsIntoScript()) {
                 return Optional.empty();
             }
@@ -100,7 +164,7 @@ final class WriteStatements {
                 writes.queuesForLock());
     }
 
-    Result resultOf(ApplicationSql.Failure failure) {
+    private Result resultOf(ApplicationSql.Failure failure) {
         String error = failure.getMessage()
                 + (running == null ? "" : " in: " + running.strip().replaceAll("\\s+", " "));
         return switch (failure.reason()) {
@@ -112,9 +176,9 @@ final class WriteStatements {
         };
     }
 
-    private void runInSteps(Connection connection) throws SQLException {
+    private void runInSteps(Connection connection, List<Write> sql) throws SQLException {
         SqlParameters dialect = SqlParameters.of(product, connection);
-        Deque<Write> rest = new ArrayDeque<>(writes.sql());
+        Deque<Write> rest = new ArrayDeque<>(sql);
         while (!rest.isEmpty()) {
             switch (rest.remove()) {
                 case Write.Code code -> code.run(connection);

@@ -1,0 +1,129 @@
+package dev.pando;
+
+import java.util.List;
+
+/// The ways in which orders meet locks, for [ContentionIT].
+///
+/// In a statement, `#` is the number of the order, and so a row that nobody else uses. Each order first inserts its
+/// number into `orders`.
+@SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
+enum ContentionShape {
+    BUSY_ROW(1, List.of(busy(4, 25, take("0"))), contenders(50, take("0")), bystanders(5, take("#"))),
+    SLOW_BUSY_ROW(2, List.of(busy(4, 250, take("0"))), contenders(5, take("0")), bystanders(5, take("#"))),
+    BUSY_ROW_IN_CODE(
+            1,
+            List.of(busy(4, 25, take("0"))),
+            contenders(10, take("0")).inCode(),
+            bystanders(5, take("#")).inCode()),
+    BUSY_PARENT(
+            2,
+            List.of(busy(3, 80, "select from customers where id = 0 for update")),
+            contenders(20, visit("0")),
+            bystanders(5, visit("#"))),
+    BUSY_ADVISORY_LOCK(1, List.of(busy(6, 200, lock("0"))), contenders(2, lock("0")), bystanders(5, lock("#"))),
+    LOCKED_ROW(1, List.of(forever(take("0"))), stuck(10, take("0")), bystanders(10, take("#"))),
+    BUSY_ROW_BESIDE_LOCKED_ROW(
+            1,
+            List.of(busy(4, 60, take("0")), forever(take("-1"))),
+            contenders(10, take("0")),
+            stuck(0.25, take("-1")),
+            bystanders(5, take("#"))),
+    LOCKED_ROW_BEHIND_SHARED_ROW(
+            1, List.of(forever(bill("0"))), stuck(0.1, take("0"), bill("0")), bystanders(5, take("0"), bill("#"))),
+    LOCKED_ROW_BEHIND_SHARED_ROW_ON_THREE_NODES(
+            3, List.of(forever(bill("0"))), stuck(1, take("0"), bill("0")), bystanders(10, take("0"), bill("#"))),
+    INDEX_BUILD(
+            1,
+            List.of(new Rival(1, "create index on visits (customer)", 10_000, "", 6000)),
+            contenders(20, take("#"), visit("#")),
+            bystanders(5, take("#"))),
+    OPPOSITE_ORDERS(
+            2,
+            List.of(new Rival(1, bill("0"), 20, take("0"), 500)),
+            contenders(3, take("0"), bill("0")),
+            contenders(2, bill("0"), take("0")),
+            bystanders(5, take("#"), bill("#"))),
+    SEVERAL_BUSY_ROWS(
+            1,
+            List.of(
+                    busy(2, 100, take("0")),
+                    busy(2, 100, take("-1")),
+                    busy(2, 100, take("-2")),
+                    busy(2, 100, take("-3"))),
+            contenders(20, take("-(# % 4)")),
+            bystanders(5, take("#")));
+
+    static final String TABLES = """
+        create table orders (id int primary key);
+        create table stock (id int primary key, sold int);
+        create table customers (id int primary key, bills int);
+        create table visits (customer int references customers);
+        insert into stock select generate_series(-3, 3000), 0;
+        insert into customers select generate_series(0, 3000), 0
+        """;
+
+    enum Role {
+        /// Needs a lock that changes hands.
+        CONTENDER,
+        /// Needs a lock that is never freed.
+        STUCK,
+        /// Needs no lock of a [Rival].
+        BYSTANDER
+    }
+
+    /// Orders that arrive at a steady rate.
+    record Arrivals(Role role, double perSecond, List<String> statements, boolean isCode) {
+        Arrivals inCode() {
+            return new Arrivals(role, perSecond, statements, true);
+        }
+    }
+
+    /// Connections outside the pool that repeat a transaction of up to two statements.
+    record Rival(int connections, String first, long holdMillis, String second, long restMillis) {}
+
+    final int nodes;
+    final List<Rival> rivals;
+    final List<Arrivals> arrivals;
+
+    ContentionShape(int nodes, List<Rival> rivals, Arrivals... arrivals) {
+        this.nodes = nodes;
+        this.rivals = rivals;
+        this.arrivals = List.of(arrivals);
+    }
+
+    private static Rival busy(int connections, long holdMillis, String sql) {
+        return new Rival(connections, sql, holdMillis, "", 0);
+    }
+
+    private static Rival forever(String sql) {
+        return busy(1, Long.MAX_VALUE, sql);
+    }
+
+    private static Arrivals contenders(double perSecond, String... statements) {
+        return new Arrivals(Role.CONTENDER, perSecond, List.of(statements), false);
+    }
+
+    private static Arrivals stuck(double perSecond, String... statements) {
+        return new Arrivals(Role.STUCK, perSecond, List.of(statements), false);
+    }
+
+    private static Arrivals bystanders(double perSecond, String... statements) {
+        return new Arrivals(Role.BYSTANDER, perSecond, List.of(statements), false);
+    }
+
+    private static String take(String id) {
+        return "update stock set sold = sold + 1 where id = " + id;
+    }
+
+    private static String bill(String id) {
+        return "update customers set bills = bills + 1 where id = " + id;
+    }
+
+    private static String visit(String id) {
+        return "insert into visits values (" + id + ")";
+    }
+
+    private static String lock(String id) {
+        return "select pg_advisory_xact_lock(" + id + ")";
+    }
+}
