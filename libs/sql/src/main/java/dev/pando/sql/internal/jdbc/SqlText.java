@@ -11,7 +11,7 @@ public record SqlText(String code) {
           \\b[eE]'(?:[^'\\\\]++|\\\\.|'')*+'
         | '[^']*+'
         | "[^"]*+"
-        | (?<!\\w)(\\$\\w*\\$).*?\\1
+        | (?<![\\w\\P{ASCII}])(\\$(?!\\d)\\w*\\$).*?\\1
         | (?<comment>--[^\\r\\n]*+ | /\\*.*?\\*/)
         """, Pattern.COMMENTS | Pattern.DOTALL);
 
@@ -27,16 +27,19 @@ public record SqlText(String code) {
     private static final Pattern SECOND_STATEMENT = Pattern.compile(";\\s*+[^;]");
     private static final Pattern NUMBERED_PARAMETER = Pattern.compile("(?<!\\w)\\$\\d");
 
-    /// What is left of an open quote or comment, the escapes of JDBC, and dollar signs.
-    private static final Pattern AMBIGUOUS = Pattern.compile("['\"${}]|/\\*|\\*/|\\?\\?");
+    /// What is left of an open quote or comment, the escapes of JDBC, dollar signs, and semicolons. The driver takes
+    /// even a comment after a semicolon for a statement.
+    private static final Pattern AMBIGUOUS = Pattern.compile("['\"${};]|/\\*|\\*/|\\?\\?");
 
     /// PostgreSQL nests comments, and a setting decides what a backslash in a literal means.
     private static final Pattern READ_DIFFERENTLY = Pattern.compile("\\\\|/\\*(?:[^*/]++|\\*(?!/)|/(?!\\*))*+/\\*");
 
-    /// Whether a statement certainly ends with its line and has so many parameters. Otherwise it could swallow the
-    /// text or the parameters of the next statement of a script.
+    /// Whether the text is certainly one statement, ends with its line and has so many parameters. Otherwise it could
+    /// swallow the text or the parameters of the next statement of a script.
     public static boolean isSelfDelimiting(String sql, int parameters) {
-        String code = of(sql).code();
+        String text = sql.trim();
+        String code = of(text.endsWith(";") ? text.substring(0, text.length() - 1) : text)
+                .code();
         return !READ_DIFFERENTLY.matcher(sql).find()
                 && !AMBIGUOUS.matcher(code).find()
                 && count(code, '?') == parameters

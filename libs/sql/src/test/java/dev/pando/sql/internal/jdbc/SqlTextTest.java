@@ -76,7 +76,23 @@ final class SqlTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'a", "\"a", "$$ a", "(a", "/* a", "/* /* a */", "/* a /*/", "'a\\'", "{d", "?", "$1"})
+    @ValueSource(
+            strings = {
+                "'a",
+                "\"a",
+                "$$ a",
+                "(a",
+                "/* a",
+                "/* /* a */",
+                "/* a /*/",
+                "'a\\'",
+                "{d",
+                "a; -- b",
+                "a; /* b */;",
+                "é$a$ ; $a$",
+                "?",
+                "$1"
+            })
     void aStatementThatCouldSwallowTheNextIsNotSelfDelimiting(String sql) {
         assertThat(SqlText.isSelfDelimiting(sql, 0)).isFalse();
     }

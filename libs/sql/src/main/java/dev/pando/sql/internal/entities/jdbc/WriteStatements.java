@@ -203,7 +203,7 @@ final class WriteStatements {
             throws SQLException {
         try (PreparedStatement statement =
                 connection.prepareStatement(alike.getFirst().sql())) {
-            if (alike.size() == 1 || !isBatchable(SqlText.of(alike.getFirst().sql()))) {
+            if (alike.size() == 1 || !isBatchable(alike.getFirst())) {
                 for (Write.Statement each : alike) {
                     bind(statement, dialect.convert(each.parameters()));
                     statement.execute();
@@ -222,9 +222,12 @@ final class WriteStatements {
 
     /// With `reWriteBatchedInserts`, PostgreSQL's driver turns a batch into one insert. Its subqueries miss the
     /// earlier rows, and it is refused if it upserts a row twice. A shared transaction is split after a refusal, so
-    /// it may try.
-    private boolean isBatchable(SqlText text) {
-        return !text.hasSubqueryInValues() && (isShared || !text.isUpsert());
+    /// it may try. The driver cannot batch a text with a comment after its semicolon.
+    private boolean isBatchable(Write.Statement statement) {
+        SqlText text = SqlText.of(statement.sql());
+        return (statement.fitsIntoScript() || !text.code().contains(";"))
+                && !text.hasSubqueryInValues()
+                && (isShared || !text.isUpsert());
     }
 
     private void bind(PreparedStatement statement, List<@Nullable Object> parameters) throws SQLException {
