@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,8 +99,12 @@ final class InboxFloorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"select on pg_locks", "execute on function pg_lock_status()"})
-    void thePollerFindsMessagesWithoutThePrivilegeToSeeLocks(String privilege) throws SQLException {
+    @ValueSource(
+            strings = {
+                "execute on function pg_lock_status()",
+                "select on pg_database, pg_stat_activity, pg_replication_slots"
+            })
+    void thePollerFindsMessagesAlthoughCatalogsAreHidden(String privilege) throws SQLException {
         String user = "app_" + source.getDatabaseName();
         Jdbc.execute(
                 source::getConnection,
@@ -117,6 +122,8 @@ final class InboxFloorsTest {
         send("after the burst", 1);
 
         assertThat(store.due(ANN, NOW, Optional.empty(), 10).entities()).hasSize(1);
+        assertThat(store.jobs().poll(NOW).complete()).isTrue();
+        assertThat(store.admin().backlog(NOW, 0, Set.of()).oldSnapshot()).isEmpty();
     }
 
     @Test

@@ -4,11 +4,12 @@ import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Settlement;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -44,6 +45,7 @@ final class InboxFloors {
     private final SequencedMap<Key, Inbox> inboxes = new LinkedHashMap<>();
 
     private final ItemHorizon horizon = new ItemHorizon();
+    private final OptionalQuery query = new OptionalQuery("busy inboxes will be slower beside an old snapshot");
     private final AtomicBoolean raising = new AtomicBoolean();
     private long lastHandled;
 
@@ -89,14 +91,15 @@ final class InboxFloors {
     }
 
     /// Raises the floors of the inboxes that have handled enough. It makes no statement if there are none.
-    void raise(Statements sql, int cluster) throws SQLException {
+    void raise(Statements sql, int cluster, Instant now) throws SQLException {
         List<Key> busy = busy();
         if (!busy.isEmpty() && raising.compareAndSet(false, true)) {
             try {
-                OptionalLong below = horizon.advance(sql, lastHandled());
-                if (below.isPresent()) {
-                    raise(sql, cluster, busy, below.getAsLong());
-                } else {
+                Optional<Boolean> raised = query.run(sql, now, () -> {
+                    raise(sql, cluster, busy, horizon.advance(sql, lastHandled()));
+                    return Optional.of(true);
+                });
+                if (raised.isEmpty()) {
                     forget(busy);
                 }
             } finally {

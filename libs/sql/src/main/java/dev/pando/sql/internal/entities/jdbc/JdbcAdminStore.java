@@ -30,6 +30,7 @@ final class JdbcAdminStore implements AdminStore {
     private static final Duration CALLER_TIMEOUT = Duration.ofSeconds(15);
 
     private final Lazy<ClusterDatabase> database;
+    private final OldSnapshots snapshots = new OldSnapshots();
     private final Semaphore callers = new Semaphore(ConnectionBudget.QUERIES_MAX, true);
 
     JdbcAdminStore(Lazy<ClusterDatabase> database) {
@@ -136,7 +137,7 @@ final class JdbcAdminStore implements AdminStore {
                     items.oldest(Columns.micros(now), retired),
                     items.countDeadLetters(deadLettersMax),
                     new ShardTable(sql, cluster).countByNode(),
-                    database().isPostgres() ? new OldSnapshots(sql).oldest() : Optional.empty());
+                    database().isPostgres() ? snapshots.oldest(sql, now) : Optional.empty());
         });
     }
 

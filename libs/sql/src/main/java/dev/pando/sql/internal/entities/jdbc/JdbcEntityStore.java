@@ -156,7 +156,7 @@ public final class JdbcEntityStore implements EntityStore {
     public DuePage due(Holder holder, Instant now, Optional<Position> after, int max) {
         requirePositive("the size of a page", max);
         DueScan.Found found = database().run(Mode.READ, (sql, cluster) -> {
-            floors.raise(sql, cluster);
+            floors.raise(sql, cluster, now);
             return new DueScan(sql, cluster, floors).page(holder, Columns.micros(now), after, max);
         });
         if (!found.blocked().isEmpty()) {

@@ -20,6 +20,7 @@ final class JdbcJobStore implements JobStore {
     private record SnapshotCheck(Instant time, boolean foundOld) {}
 
     private final Lazy<ClusterDatabase> database;
+    private final OldSnapshots snapshots = new OldSnapshots();
     private volatile SnapshotCheck lastCheck = new SnapshotCheck(Instant.EPOCH, false);
 
     JdbcJobStore(Lazy<ClusterDatabase> database) {
@@ -46,7 +47,7 @@ final class JdbcJobStore implements JobStore {
         if (Duration.between(lastCheck.time(), now).abs().compareTo(SNAPSHOT_CHECK_INTERVAL) >= 0) {
             lastCheck = new SnapshotCheck(
                     now,
-                    new OldSnapshots(sql).olderThan(SNAPSHOT_TRANSACTIONS_MAX).isPresent());
+                    snapshots.olderThan(SNAPSHOT_TRANSACTIONS_MAX, sql, now).isPresent());
         }
         return lastCheck.foundOld();
     }
