@@ -2,6 +2,7 @@ package dev.pando.sql;
 
 import dev.pando.cluster.discovery.Endpoint;
 import dev.pando.cluster.discovery.NodeTable;
+import dev.pando.core.internal.LogLimiter;
 import dev.pando.core.spi.Host;
 import dev.pando.sql.internal.jdbc.Database.Mode;
 import dev.pando.sql.internal.jdbc.Migration;
@@ -34,6 +35,8 @@ final class SqlNodeTable implements NodeTable {
     private static final String COLUMNS = "pando_node (cluster_name, host, port, node, fingerprint, renewed_at)";
     private static final String IS_OWN = "cluster_name = ? and host = ? and port = ? and node = ?";
 
+    private final Host host;
+    private final LogLimiter cleanUpLog = new LogLimiter(Duration.ofMinutes(1));
     private final Transactions transactions;
     private final Runnable migration;
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -41,6 +44,7 @@ final class SqlNodeTable implements NodeTable {
 
     /// @param migration runs before each renewal
     SqlNodeTable(Host host, DataSource source, Runnable migration) {
+        this.host = host;
         this.transactions = new Transactions(host, source);
         this.migration = migration;
     }
@@ -171,7 +175,9 @@ final class SqlNodeTable implements NodeTable {
             });
         } catch (SQLException e) {
             // Nodes ignore expired rows, and the next renewal tries again.
-            log.debug("cannot delete the expired rows of pando_node", e);
+            if (cleanUpLog.tryAcquire(host.clock().nanos())) {
+                log.warn("cannot delete the expired rows of pando_node: {}", e.getMessage());
+            }
         }
     }
 

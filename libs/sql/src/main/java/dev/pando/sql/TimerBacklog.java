@@ -2,15 +2,20 @@ package dev.pando.sql;
 
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore;
+import dev.pando.core.internal.LogLimiter;
 import dev.pando.core.spi.Host;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Counts the late and dead timers of an application for [SqlMeters]. A reader gets the last count at once and starts
 /// the next one in the background, so that a scrape never waits for the database.
 final class TimerBacklog {
+
+    private static final Logger log = LoggerFactory.getLogger(TimerBacklog.class);
 
     private static final Duration LATE = Duration.ofSeconds(10);
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(10);
@@ -25,6 +30,7 @@ final class TimerBacklog {
     private final TimerStore store;
     private final String application;
     private final AtomicBoolean counting = new AtomicBoolean();
+    private final LogLimiter failureLog = new LogLimiter(Duration.ofMinutes(1));
     private volatile Counts counts = Counts.UNKNOWN;
     private volatile long dueNanos;
 
@@ -56,6 +62,9 @@ final class TimerBacklog {
                     store.deadLetters(application, 0, COUNT_MAX).size());
         } catch (StateStoreException e) {
             counts = Counts.UNKNOWN;
+            if (failureLog.tryAcquire(host.clock().nanos())) {
+                log.warn("cannot count the late and dead timers: {}", e.getMessage());
+            }
         } finally {
             dueNanos = host.clock().nanos() + REFRESH_INTERVAL.toNanos();
             counting.set(false);

@@ -343,9 +343,11 @@ public final class Inspector {
             boolean isEssential = group.isEssential();
             if (isEssential || silence(group).isZero()) {
                 results.add(query.runOn(group));
-                if (isEssential && results.getLast() instanceof StoreQuery.Failed(String cause)) {
-                    log.debug("{} cannot be surveyed: {}", group, cause);
-                    return Optional.empty();
+                if (results.getLast() instanceof StoreQuery.Failed(String cause)) {
+                    group.database().taskFailed("read the figures for health checks", cause);
+                    if (isEssential) {
+                        return Optional.empty();
+                    }
                 }
             }
         }

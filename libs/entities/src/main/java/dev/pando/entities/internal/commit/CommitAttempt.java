@@ -75,7 +75,7 @@ final class CommitAttempt implements ProcessBody {
                 database.restores().join(database);
             }
         } catch (StateStoreException e) {
-            log.debug("the next renewal or transaction tries again to join: {}", e.getMessage());
+            database.taskFailed("read the epoch", e.getMessage());
         }
     }
 

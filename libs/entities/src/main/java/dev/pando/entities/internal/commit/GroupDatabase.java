@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The database of one shard group, as one node uses it. Thread-safe.
 ///
@@ -21,8 +23,11 @@ public record GroupDatabase(
         NodeLease lease,
         RestoreDetector restores,
         CommitFailures failures,
+        TaskFailures taskFailures,
         Name committer,
         String description) {
+
+    private static final Logger log = LoggerFactory.getLogger(GroupDatabase.class);
 
     public boolean hasCurrentLease() {
         return lease.isCurrent(environment.nanos());
@@ -31,6 +36,17 @@ public record GroupDatabase(
     /// Says that commits keep failing, and why.
     public Optional<String> commitProblem() {
         return failures.problem(environment.nanos()).map(problem -> description + " " + problem);
+    }
+
+    /// Warns if a periodic task keeps failing. The lease keeper reports an outage, in which all of them fail.
+    ///
+    /// @param task completes "this node keeps failing to"
+    public void taskFailed(String task, @Nullable String cause) {
+        if (lease.outage().isEmpty() && taskFailures.failed(task, environment.nanos())) {
+            log.warn("this node keeps failing to {} in {}: {}", task, description, cause);
+        } else {
+            log.debug("this node has failed to {} in {}: {}", task, description, cause);
+        }
     }
 
     /// The earlier of this node's and the database's clock. Data expires by it.

@@ -12,14 +12,9 @@ import dev.pando.sql.internal.entities.JobSurvey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Runs the surveys of a [JobRunner], one at a time and each in a process of its own.
 final class Surveys {
-
-    private static final Logger log = LoggerFactory.getLogger(Surveys.class);
 
     /// At least one survey in so many is complete, see [JobStore#poll].
     private static final int COMPLETE_EVERY = 30;
@@ -48,8 +43,7 @@ final class Surveys {
             Instant now = database.environment().now();
             return Optional.of(new Surveyed(complete ? store.survey(now, 0) : store.poll(now)));
         } catch (StateStoreException e) {
-            // The lease keeper reports an outage.
-            log.atLevel(e.isTemporary() ? Level.DEBUG : Level.ERROR).log("the jobs cannot be read: {}", e.getMessage());
+            database.taskFailed("find due jobs", e.getMessage());
             return Optional.empty();
         }
     }

@@ -47,8 +47,8 @@ public record PeerWatch(PeerContext context) implements GenServer<PeerWatch.Rene
             state.reportRestore(renewed.renewal().stored().epoch());
             state.renewed(renewed.renewal().leases());
         } catch (StateStoreException e) {
-            // The lease keeper reports an outage, and the next renewal repeats the work.
-            log.debug("the other nodes cannot be read: {}", e.getMessage());
+            // The next renewal repeats the work.
+            context.database().taskFailed("read the other nodes", e.getMessage());
         }
         return Step.noReply(state);
     }

@@ -166,6 +166,7 @@ record RelayServer(PeerContext context, DatabaseRelay relay)
                         .forEach(this::receive);
                 calls.fail(holder -> !context.peers().hasLease(holder), "the lease of its node has ended");
             } catch (StateStoreException e) {
+                context.database().taskFailed("exchange calls with other nodes", e.getMessage());
                 abandonAll(context.database().description() + " is unavailable: " + e.getMessage());
             } catch (OutOfMemoryError e) {
                 // A restart would stop all shards of the node.

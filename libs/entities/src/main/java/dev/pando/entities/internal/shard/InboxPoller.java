@@ -10,17 +10,12 @@ import dev.pando.sql.internal.entities.EntityStore.DuePage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Wakes the entities that have available items.
 ///
 /// A sender wakes its receiver directly, so the poller only finds timers, retries, and messages whose wake-up was
 /// lost. A wake-up too many costs one read.
 record InboxPoller(TurnContext context, Shards shards) implements ProcessBody {
-
-    private static final Logger log = LoggerFactory.getLogger(InboxPoller.class);
 
     private static final Duration PAGE_INTERVAL = Duration.ofMillis(10);
     private static final int PAGE_MAX = 1000;
@@ -39,9 +34,7 @@ record InboxPoller(TurnContext context, Shards shards) implements ProcessBody {
                 }
                 continues = scanner.poll(now, context.background().isCrowded());
             } catch (StateStoreException e) {
-                // The lease keeper reports an outage.
-                log.atLevel(e.isTemporary() ? Level.DEBUG : Level.ERROR)
-                        .log("the inboxes cannot be read: {}", e.getMessage());
+                context.database().taskFailed("find due messages and timers", e.getMessage());
                 scanner.restart();
                 continues = false;
             }

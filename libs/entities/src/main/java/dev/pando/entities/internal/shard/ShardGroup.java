@@ -20,6 +20,7 @@ import dev.pando.entities.internal.commit.GroupDatabase;
 import dev.pando.entities.internal.commit.LeaseKeeper;
 import dev.pando.entities.internal.commit.NodeLease;
 import dev.pando.entities.internal.commit.RestoreDetector;
+import dev.pando.entities.internal.commit.TaskFailures;
 import dev.pando.entities.internal.job.Jobs;
 import dev.pando.entities.internal.peers.Admission;
 import dev.pando.entities.internal.peers.DatabaseRelay;
@@ -96,6 +97,7 @@ public final class ShardGroup {
                 new NodeLease(holder, environment.nanos()),
                 new RestoreDetector(),
                 new CommitFailures(),
+                new TaskFailures(),
                 name("committer"),
                 essential ? "the database of " + Address.describe(region) : "the shared database");
         var builds = new Builds(environment, store, isRegional());
