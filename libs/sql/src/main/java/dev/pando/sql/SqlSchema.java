@@ -49,8 +49,9 @@ public final class SqlSchema {
         if (user.isBlank()) {
             throw new IllegalArgumentException("the user is blank: give the name with which the application connects");
         }
+        // One statement, because the transaction of an upgrade may have locked the tables of running nodes.
         return groups.stream()
                 .flatMap(group -> Grants.statements(group, user).stream())
-                .collect(Collectors.joining("\n", "", "\n"));
+                .collect(Collectors.joining("\n", "do $grants$ begin\n", "\nend $grants$;\n"));
     }
 }

@@ -23,11 +23,28 @@ public record ManualMigration(Scripts scripts) {
         );
         """;
 
+    /// One statement, so that no lock is held while the server waits for its client. The inner block frees all locks
+    /// when it fails.
+    private static final String WITH_RETRIES = """
+        do $migration$ declare former_timeout text := current_setting('lock_timeout'); begin
+        {create}
+        if exists (select from {history} where version = '{version}' and success) then return; end if;
+        perform pg_advisory_xact_lock({lock});
+        for attempt in 1..{attempts} loop
+        begin
+        {prepare}{scripts}
+        perform set_config('lock_timeout', former_timeout, true);
+        return;
+        exception when lock_not_available or deadlock_detected then perform pg_sleep({pause});
+        end;
+        end loop;
+        {give up}end $migration$;
+        """;
+
+    /// A baseline stands for all versions up to its own.
     private static final String SCRIPT = """
 
-        do $migration$ begin
-        perform pg_advisory_xact_lock({lock});
-        if not exists (select from {history} where version = '{version}' and success) then
+        if not exists (select from {history} where version::integer >= {version} and success) then
         execute $script$
         {text}
         $script$;
@@ -37,16 +54,29 @@ public record ManualMigration(Scripts scripts) {
             current_user, 0, true
         from {history};
         end if;
-        end $migration$;
         """;
 
     /// Runs each script that the history lacks, and records it as Flyway does.
     public String sql() {
-        var sql = new StringBuilder(HISTORY.replace("{history}", scripts.history()));
+        var locks = new MigrationLocks(scripts);
+        return WITH_RETRIES
+                .replace("{create}", HISTORY)
+                .replace("{history}", scripts.history())
+                .replace("{version}", Integer.toString(scripts.version()))
+                .replace("{lock}", Integer.toString(scripts.lock()))
+                .replace("{attempts}", Integer.toString(MigrationLocks.ATTEMPTS))
+                .replace("{pause}", Integer.toString(MigrationLocks.PAUSE_SECONDS))
+                .replace("{prepare}", locks.prepare())
+                .replace("{give up}", locks.giveUp())
+                .replace("{scripts}", pendingScripts());
+    }
+
+    /// As [#sql], as statements of PL/pgSQL for one attempt.
+    String pendingScripts() {
+        var sql = new StringBuilder();
         for (String name : scripts.names()) {
             String text = scripts.text(name);
             sql.append(SCRIPT.replace("{history}", scripts.history())
-                    .replace("{lock}", Integer.toString(scripts.lock()))
                     .replace("{version}", Integer.toString(Scripts.versionOf(name)))
                     .replace("{description}", description(name))
                     .replace("{name}", name)

@@ -20,15 +20,15 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 /// @param baseline the version after which a new history begins
 record ScriptRun(Scripts scripts, DataSource source, int baseline) {
 
-    private static final int CONFLICT_ATTEMPTS = 3;
-
     /// Each statement must see what the lock's last holder has committed. A node that freezes must not keep the others
-    /// from starting. A script may take long, but while it waits for a table, so do the running nodes behind it.
+    /// from starting. A script may take long.
     private static final String LOCK = """
         set transaction isolation level read committed;
         set local idle_in_transaction_session_timeout = '30s';
         set local statement_timeout = 0;
         set local lock_timeout = '5s';
+        select set_config('transaction_timeout', '0', true)
+        where current_setting('transaction_timeout', true) is not null;
         select pg_advisory_xact_lock(KEY),
         """ + StalledSessions.MARK;
 
@@ -93,12 +93,30 @@ record ScriptRun(Scripts scripts, DataSource source, int baseline) {
                         && cause.map(SqlErrors::state).equals(Optional.of(Grants.INSUFFICIENT_PRIVILEGE))) {
                     throw forbidden(schema, cause.get());
                 }
-                if (attempt == CONFLICT_ATTEMPTS
-                        || cause.filter(SqlErrors::isConflict).isEmpty()) {
+                if (cause.filter(SqlErrors::isConflict).isEmpty()) {
                     throw e;
                 }
+                pauseOrGiveUp(connection, schema, attempt);
             }
         }
+    }
+
+    private void pauseOrGiveUp(Connection connection, String schema, int attempt) throws SQLException {
+        String block = attempt < MigrationLocks.ATTEMPTS
+                ? "perform pg_sleep(" + MigrationLocks.PAUSE_SECONDS + ");"
+                : new MigrationLocks(scripts).giveUp();
+        try {
+            Sql.execute(
+                    connection,
+                    PostgresControl.begin(Optional.of(schema)) + "; set local statement_timeout = 0; "
+                            + statementOf(block));
+        } finally {
+            connection.rollback();
+        }
+    }
+
+    private static String statementOf(String block) {
+        return "do $migration$ begin\n" + block + "end $migration$";
     }
 
     private SQLException forbidden(String schema, SQLException cause) {
@@ -135,8 +153,19 @@ record ScriptRun(Scripts scripts, DataSource source, int baseline) {
             String formerPath = Sql.text(connection, "show search_path");
             var _ = Sql.texts(connection, setPath, Sql.identifier(schema));
             refillHistory(connection, Product.POSTGRES, schema);
-            flyway(connection, Product.POSTGRES).load().migrate();
-            var _ = Sql.texts(connection, setPath, formerPath);
+            Sql.execute(connection, statementOf(new MigrationLocks(scripts).prepare()));
+            String upgrade = "";
+            if (scripts.isPrintable() && Scripts.hasTable(connection, schema, scripts.history())) {
+                // Flyway would keep the tables of running nodes locked for dozens of round trips.
+                flyway(connection, Product.POSTGRES)
+                        .ignoreMigrationPatterns("*:pending")
+                        .load()
+                        .validate();
+                upgrade = statementOf(new ManualMigration(scripts).pendingScripts()) + "; ";
+            } else {
+                flyway(connection, Product.POSTGRES).load().migrate();
+            }
+            var _ = Sql.texts(connection, upgrade + setPath + "; commit", formerPath);
         }
         connection.commit();
     }
