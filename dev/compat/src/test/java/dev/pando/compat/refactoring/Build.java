@@ -36,7 +36,7 @@ final class Build extends ClassLoader {
             int number,
             Schema schema,
             Function<Declaration, String> files,
-            Function<Build, @Nullable Callbacks> callbacks) {
+            Function<Build, ? extends @Nullable Callbacks> callbacks) {
         super("build " + number, Build.class.getClassLoader());
         this.schema = schema;
         this.classFiles = BuildCompiler.compile(schema, files);
