@@ -170,6 +170,9 @@ class DonationPagesTest {
 
         @AfterAll
         void end() throws SQLException {
+            if (place == null) {
+                return; // skipped without PostgreSQL
+            }
             handle.getConnection().close();
             place.close();
         }

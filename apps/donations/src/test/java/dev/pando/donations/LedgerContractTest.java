@@ -65,6 +65,9 @@ class LedgerContractTest {
 
         @AfterEach
         void end() throws SQLException {
+            if (place == null) {
+                return; // skipped without PostgreSQL
+            }
             ledger.close();
             place.close();
         }

@@ -61,6 +61,9 @@ class LedgerKeysAndErasureTest {
 
     @AfterEach
     void end() throws SQLException {
+        if (place == null) {
+            return; // skipped without PostgreSQL
+        }
         ledger.close();
         place.close();
     }

@@ -49,6 +49,9 @@ class PooledRecordingTest {
 
     @AfterEach
     void end() throws SQLException, IOException {
+        if (place == null) {
+            return; // skipped without PostgreSQL
+        }
         ledger.close();
         wire.close();
         place.close();

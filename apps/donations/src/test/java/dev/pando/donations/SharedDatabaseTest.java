@@ -41,6 +41,9 @@ class SharedDatabaseTest {
 
     @AfterEach
     void end() throws SQLException {
+        if (place == null) {
+            return; // skipped without PostgreSQL
+        }
         other.close();
         place.close();
     }

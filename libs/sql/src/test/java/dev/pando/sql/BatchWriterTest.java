@@ -75,6 +75,9 @@ class BatchWriterTest {
 
     @AfterEach
     void end() throws SQLException {
+        if (database == null) {
+            return; // skipped without PostgreSQL
+        }
         writer.close();
         database.close();
         host.scheduler().close();

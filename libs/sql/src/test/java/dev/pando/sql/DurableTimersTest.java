@@ -52,6 +52,9 @@ class DurableTimersTest {
 
         @AfterEach
         void end() throws Exception {
+            if (database == null) {
+                return; // skipped without PostgreSQL
+            }
             for (AutoCloseable each : opened) {
                 each.close();
             }

@@ -61,6 +61,9 @@ class PostgresFaultsTest {
 
     @AfterEach
     void end() throws SQLException {
+        if (database == null) {
+            return; // skipped without PostgreSQL
+        }
         other.close();
         store.close();
         database.close();

@@ -98,6 +98,9 @@ class SqlStateStoreTest {
 
     @AfterEach
     void end() throws Exception {
+        if (database == null) {
+            return; // skipped without PostgreSQL
+        }
         source.unavailable(false);
         source.beforeCommit(() -> {});
         for (AutoCloseable each : opened) {

@@ -56,8 +56,13 @@ class SqlTimerStoreTest {
     }
 
     @AfterParameterizedClassInvocation
+    @SuppressWarnings("NullAway") // the next kind may not open
     void closeDatabase() throws SQLException {
+        if (database == null) {
+            return; // skipped without PostgreSQL
+        }
         database.close();
+        database = null;
     }
 
     @BeforeEach

@@ -89,8 +89,13 @@ class TokenFenceTest {
         }
 
         @AfterParameterizedClassInvocation
+        @SuppressWarnings("NullAway") // the next kind may not open
         void closeDatabase() throws SQLException {
+            if (database == null) {
+                return; // skipped without PostgreSQL
+            }
             database.close();
+            database = null;
         }
 
         @BeforeEach
