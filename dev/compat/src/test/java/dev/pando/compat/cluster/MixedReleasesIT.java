@@ -167,16 +167,21 @@ class MixedReleasesIT {
         }
 
         /// Returns once each node sees all others, and all that is shared between them.
-        private void awaitAll() {
+        private void awaitAll() throws IOException {
             assertThat(shop.cluster().awaitMembers(ports.size(), Waits.LIMIT))
                     .as(
                             "%s are connected, and not only %s",
                             builds, shop.cluster().nodes())
                     .isTrue();
             for (String name : Shop.MEMBERS) {
-                Waits.until(
-                        name + " sees all, as " + builds,
-                        () -> look(name).filter(this::isWhole).isPresent());
+                try {
+                    Waits.until(
+                            name + " sees all, as " + builds,
+                            () -> look(name).filter(this::isWhole).isPresent());
+                } catch (AssertionError e) {
+                    List<String> log = Objects.requireNonNull(members.get(name)).complaints();
+                    throw new AssertionError(name + " sees " + look(name) + ", and has logged " + log, e);
+                }
             }
         }
 
