@@ -84,11 +84,52 @@ final class DeclaredChangesIT {
     }
 
     @Test
+    @Tag("thorough")
+    void aPrintedNameGetsAWarningWhileARollbackToRelease05IsPossible() throws Exception {
+        onRelease05(cents());
+
+        assertThat(euros("Order.State").check(folder)).anyMatch(warning -> warning.contains("named with a dot"));
+        assertThat(euros(STATE).check(folder)).noneMatch(warning -> warning.contains("named with a dot"));
+    }
+
+    @Test
     void anIdleStateNeedsItsMigrationAlsoOnABackupFromBeforeTheFormerType() throws Exception {
         cents().change(folder);
 
         assertThat(hours().read(folder)).isEqualTo("State[amount=500, hours=720]");
         assertRefused(build("record State(long amount, int hours) {}", "0, 0"), "has lost its migration");
+    }
+
+    @Test
+    void aHotfixFromBeforeAMigrationIsAdvisedToBranchFromTheLaterBuild() throws Exception {
+        String former = "long amount, int days";
+        String migration = migration(STATE, former, "new State(old.amount(), old.days() * 24)");
+        build("record State(" + former + ") {}", "0, 0", "new State(500, 2)").change(folder);
+        build("record State(long amount, int hours) {}" + migration, "0, 0", "new State(600, state.hours())")
+                .change(folder);
+        OrderBuild hotfix = build("record State(" + former + ", boolean vip) {}", "0, 0, false");
+
+        assertThatThrownBy(() -> hotfix.check(folder))
+                .hasMessageContaining("branch from that build")
+                .hasMessageNotContaining("add the field");
+        assertThat(build(
+                                "record State(long amount, int hours, boolean vip) {}"
+                                        + migration.replace("* 24", "* 24, false"),
+                                "0, 0, false")
+                        .read(folder))
+                .isEqualTo("State[amount=600, hours=48, vip=false]");
+    }
+
+    @Test
+    void aHotfixIsNotAdvisedToAddAFieldThatALaterBuildHasRemoved() throws Exception {
+        String removed = "@RemovedFields(\"fax\") ";
+        String hotfix = "record State(long amount, boolean vip) {}";
+        build("record State(long amount, int fax) {}", "0, 0", "new State(500, 7)")
+                .change(folder);
+        build(removed + "record State(long amount) {}", "0").run(folder, _ -> "");
+
+        assertRefused(build(hotfix, "0, false"), "write that `@RemovedFields` too");
+        assertThat(build(removed + hotfix, "0, false").read(folder)).isEqualTo("State[amount=500, vip=false]");
     }
 
     @Test

@@ -1,11 +1,15 @@
 package dev.pando.compat.refactoring;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pando.compat.refactoring.Change.Safety;
 import dev.pando.compat.refactoring.Schema.Migration;
 import dev.pando.compat.refactoring.Type.Scalar;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Draws the builds that do not continue the newest one.
 record Branches(Dice dice, TypeGenerator generator) {
@@ -38,20 +42,49 @@ record Branches(Dice dice, TypeGenerator generator) {
                 new Change("merge the hotfix", merged, Safety.SAFE));
     }
 
+    /// A build that follows the advice to add a field to a record.
+    record Advised(Change change, String type, String field) {
+
+        /// Other changes may still be refused.
+        void requireSolvedIn(String refusal) {
+            assertThat(refusal)
+                    .as("the refusal after adding %s.%s as advised", type, field)
+                    .doesNotContain(
+                            "no field `" + field + "`",
+                            "lost `" + field + "`",
+                            "`" + field + "` again",
+                            type + " has the form from before a migration");
+        }
+    }
+
     /// Follows the advice to add a field of another branch, if a refusal gives it for a plain added field.
-    static Optional<Change> addMissingField(Change branch, Schema newest, String refusal) {
+    static Optional<Advised> addMissingField(Change branch, Schema newest, String refusal) {
         Schema schema = branch.schema();
         return schema.declarations().stream()
-                .filter(type -> newest.has(type.id()) && schema.migrations().equals(newest.migrations()))
-                .flatMap(type -> newest.get(type.id()).members().stream()
+                .filter(type -> newest.has(type.id()))
+                .flatMap(type -> pastAndPresentFields(newest.get(type.id()))
                         .filter(field ->
                                 field.initial().isPresent() && field.type().element() instanceof Scalar)
-                        .filter(field -> refusal.lines()
-                                .anyMatch(line -> line.matches(".* has (lost|no field) `" + field.storedName()
-                                        + "`.*add the field to this build.*")))
-                        .map(field -> new Change(
-                                "add the missing " + field.name(), schema.with(type.adding(field)), branch.safety())))
+                        .flatMap(field -> adviceToAdd(field)
+                                .matcher(refusal)
+                                .results()
+                                .map(line -> new Advised(
+                                        new Change(
+                                                "add the missing " + field.name(),
+                                                schema.with(type.adding(field)),
+                                                branch.safety()),
+                                        line.group("type"),
+                                        field.storedName()))))
                 .findFirst();
+    }
+
+    private static Stream<Member> pastAndPresentFields(Declaration type) {
+        return Stream.concat(type.members().stream(), type.removals().stream().map(Declaration.Removal::field));
+    }
+
+    private static Pattern adviceToAdd(Member field) {
+        return Pattern.compile(
+                "(?<type>\\S+) has (lost|no field) `" + field.storedName() + "`.*add the field to this build");
     }
 
     /// Successive attempts at one feature. Each has another new field in the same record, and lacks that of the attempt

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The life of one generated application: builds are deployed, refused, fixed and rolled back while clients call.
@@ -160,13 +161,13 @@ final class History {
         if (dice.oneIn(2)) {
             fleet.stopAll();
         }
-        rollTo("roll out", startBranch(hotfix.branch()).orElse(former));
+        rollTo("roll out", startBranch(hotfix.branch(), _ -> {}).orElse(former));
         backlog.nextRound();
         platform.idle();
         deploy(hotfix.merge());
     }
 
-    private Optional<Build> startBranch(Change change) {
+    private Optional<Build> startBranch(Change change, Consumer<String> checkRefusal) {
         Build branch = compile(change);
         Optional<String> refusal = refusalOf(() -> fleet.start(branch));
         if (refusal.isEmpty()) {
@@ -176,8 +177,9 @@ final class History {
         if (change.safety() != Safety.BREAKING) {
             throw new AssertionError("a hotfix that rolls other kinds back was refused");
         }
+        checkRefusal.accept(refusal.get());
         return Branches.addMissingField(change, fleet.newest().schema(), refusal.get())
-                .flatMap(this::startBranch);
+                .flatMap(advised -> startBranch(advised.change(), advised::requireSolvedIn));
     }
 
     /// Each attempt stores values, and is then rolled back.

@@ -271,8 +271,33 @@ public final class Comparison {
     }
 
     private void add(Change.Scope scope, String subject, Fit fit, Readers readers) {
-        var found = new FitChanges(fit, scope, subject, readerBuild, FitChanges.Advice.ofEntities(scope.role()));
+        var advice = new FitChanges.Advice(
+                Wording.migration(scope.role()),
+                Wording::retire,
+                field -> adviceForBranch(scope.role(), fit.written, field));
+        var found = new FitChanges(fit, scope, subject, readerBuild, advice);
         changes.addAll(readers.isMigration(fit) ? found.ofMigration() : found.ofTodaysType(renames));
+    }
+
+    /// A build is refused if it has fields from both sides of a migration, or one that another build has removed.
+    private String adviceForBranch(Change.Role role, Schema written, Fit.Slot missing) {
+        if (predatesMigration(role, written)) {
+            return "branch from that build, because it has migrated this type";
+        }
+        boolean isRemoved = versions.stream()
+                .flatMap(version -> version.section().declarations().entrySet().stream())
+                .anyMatch(type -> TypeRef.nameOf(type.getKey()).equals(missing.type())
+                        && type.getValue() instanceof Declaration.Fields record
+                        && record.removed().contains(missing.name()));
+        return isRemoved ? "write that `@RemovedFields` too, as another build has" : FitChanges.Advice.ADD_FIELD;
+    }
+
+    /// Whether the writer, or a version before it, would convert the reader's own values of a type.
+    private boolean predatesMigration(Change.Role role, Schema written) {
+        return readerVersion.roots().stream()
+                .filter(own -> own.role() == role && new Fit(written, own.type()).acceptsRoot())
+                .anyMatch(own -> Stream.concat(Stream.of(writerVersion), writerVersion.earlier().stream())
+                        .anyMatch(version -> !version.equals(readerVersion) && version.converts(readerVersion, own)));
     }
 
     private Change.Scope scope(Change.Role role, Schema written) {

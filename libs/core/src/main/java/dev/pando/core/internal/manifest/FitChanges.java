@@ -5,6 +5,7 @@ import dev.pando.core.internal.schema.TypeRef;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -15,10 +16,12 @@ final class FitChanges {
     ///
     /// @param conversion what to add for converting a value
     /// @param removal what to do about a type or constant that is gone
-    record Advice(String conversion, UnaryOperator<String> removal) {
+    /// @param otherBranch what to do about a field that only another build has
+    record Advice(String conversion, UnaryOperator<String> removal, Function<Fit.Slot, String> otherBranch) {
+        static final String ADD_FIELD = "add the field to this build, which keeps them";
 
-        static Advice ofEntities(Change.Role role) {
-            return new Advice(Wording.migration(role), Wording::retire);
+        static Advice ofWorkers(String conversion) {
+            return new Advice(conversion, _ -> "put it back", _ -> ADD_FIELD);
         }
     }
 
@@ -81,8 +84,8 @@ final class FitChanges {
                 .filter(other -> other.slot().type().equals(slot.type()))
                 .toList();
         String remove = "write " + removedFields(lost) + " on the record, which erases its values";
-        String keep =
-                ". If it belongs to another branch or a later build, add the field to this build, which keeps them";
+        String keep = ". If it belongs to another branch or a later build, "
+                + advice.otherBranch().apply(slot);
         String convert = "To keep its values, add " + advice.conversion() + ". Otherwise " + remove;
         if (related.isEmpty()) {
             add(

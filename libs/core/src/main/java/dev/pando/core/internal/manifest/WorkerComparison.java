@@ -23,9 +23,8 @@ public record WorkerComparison(List<Change> state, List<Change> spec, List<Chang
     public static final WorkerComparison EQUAL = new WorkerComparison(List.of(), List.of(), List.of());
 
     private static final FitChanges.Advice OF_STATES =
-            new FitChanges.Advice("the new form beside the old one, and convert it in `restore`", _ -> "put it back");
-    private static final FitChanges.Advice OF_OTHERS =
-            new FitChanges.Advice("the new form beside the old one", _ -> "put it back");
+            FitChanges.Advice.ofWorkers("the new form beside the old one, and convert it in `restore`");
+    private static final FitChanges.Advice OF_OTHERS = FitChanges.Advice.ofWorkers("the new form beside the old one");
 
     /// The workers that a node with this codec can run.
     public static Manifest manifestOf(Codec codec) {
