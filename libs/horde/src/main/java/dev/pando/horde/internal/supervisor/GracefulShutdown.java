@@ -63,7 +63,7 @@ final class GracefulShutdown {
     void begin(From<Integer> from) {
         waiting.add(from);
         peers.leave();
-        records.mine().forEach(moves::wantIfLeaving);
+        records.mine().stream().filter(Entry::mayLeave).forEach(entry -> moves.want(entry.key(), Optional.empty()));
         moves.advance();
     }
 

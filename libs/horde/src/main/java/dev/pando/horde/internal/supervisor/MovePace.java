@@ -1,30 +1,33 @@
 package dev.pando.horde.internal.supervisor;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
-/// Spreads a backlog of moves over time. A child takes no requests while it moves, and moves that begin together also
-/// end together. So only a few are under way at once, unless the backlog would then miss [#BACKLOG_TIME_MAX].
+/// The slowest pace at which all moves of a backlog still begin within a given time. A pure state machine.
 final class MovePace {
-    private static final int CONCURRENT_MOVES = 4;
-
-    /// Leaves the last children of a graceful shutdown their whole time to stop.
-    private static final Duration BACKLOG_TIME_MAX = Duration.ofSeconds(3);
-
+    private final double backlogNanos;
     private boolean hasBacklog;
     private long sinceNanos;
     private long begun;
 
-    /// Returns whether the next move begins now.
+    MovePace(Duration backlogTime) {
+        this.backlogNanos = (double) TimeUnit.NANOSECONDS.convert(backlogTime);
+    }
+
+    boolean isBehind(int waiting, long nowNanos) {
+        return hasBacklog && begun * backlogNanos < (double) (nowNanos - sinceNanos) * (begun + waiting);
+    }
+
+    /// Returns whether the next move begins now: if there is room for it, or if the backlog is behind.
     ///
     /// @param waiting including that one
-    boolean tryBegin(int underWay, int waiting, long nowNanos) {
+    boolean tryBegin(boolean hasRoom, int waiting, long nowNanos) {
         if (!hasBacklog) {
             hasBacklog = true;
             sinceNanos = nowNanos;
             begun = 0;
         }
-        double dueShare = (double) (nowNanos - sinceNanos) / BACKLOG_TIME_MAX.toNanos();
-        if (underWay >= CONCURRENT_MOVES && begun >= dueShare * (begun + waiting)) {
+        if (!hasRoom && !isBehind(waiting, nowNanos)) {
             return false;
         }
         begun++;

@@ -47,15 +47,13 @@ import org.slf4j.event.Level;
 /// same state to the next node instead. It drops the state only if no node accepts it.
 ///
 /// A child gets [#EXPORT_WAIT] to work off its mailbox and to send its deferred replies. Then it is suspended after
-/// its current message. Slots limit how many moves begin at once, and a slow move gives its slot up.
+/// its current message. [MoveSlots] limits how many moves begin at once.
 ///
 /// **Invariant.** The former owner's [Claim] wins until that owner gives it up. If the confirmation is lost and
 /// both nodes run the child, the copy on this node wins, as after a partition.
 final class Moves {
 
     private static final String LOST = "has lost the state of";
-    private static final int SLOTS = 256;
-    private static final Duration SLOT_TIMEOUT = Duration.ofMillis(500);
     private static final Duration EXPORT_WAIT = Duration.ofSeconds(2);
     /// The back-off between two requests to a child that owes deferred replies.
     private static final BackOff EXPORT_RETRY = new BackOff(Duration.ofMillis(10), Duration.ofMillis(500));
@@ -63,11 +61,10 @@ final class Moves {
     private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final int ROUNDS_MAX = 8;
 
-    /// Timer: a move has had its slot for [#SLOT_TIMEOUT].
-    record SlotExpired(Ref move) implements Notice {}
+    /// Timer: the children of a batch have had their [#EXPORT_WAIT].
+    record ExportsDue(List<ExportDue> exports) implements Notice {}
 
-    /// Timer: a child has had its [#EXPORT_WAIT].
-    record ExportDue(Payload key, long step) implements Notice {}
+    record ExportDue(Payload key, long step) {}
 
     /// The operations of the server that moves need.
     interface Context {
@@ -107,9 +104,6 @@ final class Moves {
         void stays(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance);
 
         boolean isLeaving();
-
-        /// Whether moves follow a [MovePace]. Otherwise they use all slots, which drains a node fastest.
-        boolean pacesMoves();
     }
 
     private final Node node;
@@ -118,13 +112,12 @@ final class Moves {
     private final GroupedLog eventLog;
     private final Map<Payload, Move> open = new LinkedHashMap<>();
     private final Deque<Wish> queue = new ArrayDeque<>();
-    private final MovePace pace = new MovePace();
     private final Set<Payload> queued = new LinkedHashSet<>();
     /// Moves that must wait because the child has only just arrived here, see [Context#isHeldByFormer].
     private final Map<Payload, Wish> early = new LinkedHashMap<>();
     private final Map<Payload, List<Runnable>> afterwards = new LinkedHashMap<>();
-    /// The moves that have a slot, by the id of their suspension.
-    private final Set<Ref> slots = new HashSet<>();
+    /// Knows a move by the id of its suspension.
+    private final MoveSlots slots;
     /// The moves whose wait is over, and that need a slot again.
     private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
@@ -155,8 +148,6 @@ final class Moves {
         final Set<NodeName> refusedBy = new HashSet<>();
         /// The nodes on which the child did not start.
         final Set<NodeName> failedOn = new HashSet<>();
-        /// Cancelled at its end, because in a drain their messages would outnumber those of the moves.
-        final List<Self.Timer> timeouts = new ArrayList<>();
 
         int rounds;
         int exportRefusals;
@@ -178,9 +169,10 @@ final class Moves {
         }
     }
 
-    Moves(Node node, Context context, Duration timeout, GroupedLog eventLog) {
+    Moves(Node node, Context context, MoveSlots slots, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.context = context;
+        this.slots = slots;
         this.timeout = timeout;
         this.eventLog = eventLog;
     }
@@ -189,6 +181,9 @@ final class Moves {
     ///
     /// @param to the target node; empty to let the placement choose
     void want(Payload key, Optional<NodeName> to) {
+        if (isIdle()) {
+            slots.resetWindow();
+        }
         if (!open.containsKey(key) && queued.add(key)) {
             queue.add(new Wish(key, to));
         }
@@ -204,10 +199,14 @@ final class Moves {
 
     /// Begins the next moves, up to the limit of concurrent moves.
     void advance() {
-        while (slots.size() < SLOTS && !exportsDue.isEmpty()) {
+        while (slots.hasFree() && !exportsDue.isEmpty()) {
             exportAtOnce(exportsDue.remove());
         }
-        while (slots.size() < SLOTS && !queue.isEmpty() && isNextDue()) {
+        if (queue.isEmpty() || !slots.admitsBatch(queue.size())) {
+            return;
+        }
+        List<Move> batch = new ArrayList<>();
+        while (!queue.isEmpty() && slots.tryBegin(queue.size())) {
             Wish wish = queue.remove();
             Optional<Entry> entry = context.mine(wish.key());
             if (entry.filter(context::isHeldByFormer).isPresent()) {
@@ -215,32 +214,40 @@ final class Moves {
                 continue;
             }
             queued.remove(wish.key());
-            if (entry.isEmpty() || !begin(entry.get(), wish.to())) {
-                over(wish.key());
-            }
+            entry.flatMap(child -> begin(child, wish.to())).ifPresentOrElse(batch::add, () -> over(wish.key()));
+        }
+        if (!batch.isEmpty()) {
+            startTimers(batch);
         }
     }
 
-    private boolean isNextDue() {
-        return !context.pacesMoves()
-                || pace.tryBegin(slots.size(), queue.size(), node.host().clock().nanos());
+    private void startTimers(List<Move> batch) {
+        slots.startTimers(batch.stream().map(move -> move.suspension).toList());
+        List<ExportDue> exports = batch.stream()
+                .filter(move -> move.phase == Phase.SUSPENDING)
+                .map(move -> new ExportDue(move.key, move.step))
+                .toList();
+        if (!exports.isEmpty()) {
+            Self.sendAfter(EXPORT_WAIT, new ExportsDue(exports));
+        }
     }
 
-    private void takeSlot(Move move) {
-        slots.add(move.suspension);
-        move.timeouts.add(Self.sendAfter(SLOT_TIMEOUT, new SlotExpired(move.suspension)));
+    void timedOut(MoveSlots.Timeout timer) {
+        slots.timedOut(timer);
+        advance();
     }
 
-    void freeSlot(Ref move) {
-        if (slots.remove(move)) {
-            advance();
+    /// Handles another node's record of a child. That of a move's target shows that the child is starting there.
+    void heard(Entry theirs) {
+        Move move = open.get(theirs.key());
+        if (move != null && theirs.claim().owner().equals(move.target.node())) {
+            slots.claimed(move.suspension, move.target);
         }
     }
 
     private void close(Move move) {
         open.remove(move.key);
-        slots.remove(move.suspension);
-        move.timeouts.forEach(Self.Timer::cancel);
+        slots.free(move.suspension);
     }
 
     /// Removes and returns the processes that have moved away in a drain.
@@ -250,13 +257,11 @@ final class Moves {
         return all;
     }
 
-    /// Retries the moves that had to wait. Called after each update from a peer.
-    void advanceEarly() {
-        if (!early.isEmpty()) {
-            queue.addAll(early.values());
-            early.clear();
-            advance();
-        }
+    /// Begins the moves that had to wait for a former owner or a target. Called after each update from a peer.
+    void advanceAfterUpdate() {
+        queue.addAll(early.values());
+        early.clear();
+        advance();
     }
 
     boolean isIdle() {
@@ -276,14 +281,14 @@ final class Moves {
         }
     }
 
-    /// @return `false` if no node takes the child, or its state allows no move
-    private boolean begin(Entry entry, Optional<NodeName> to) {
+    /// @return the move; empty if no node takes the child, or its state allows no move
+    private Optional<Move> begin(Entry entry, Optional<NodeName> to) {
         Optional<Pid> target = to.flatMap(context::server);
         if (to.isEmpty() || context.isLeaving()) {
             target = target.or(() -> another(entry, Set.of()));
         }
         if (target.isEmpty() || !isMovable(entry.state())) {
-            return false;
+            return Optional.empty();
         }
         boolean stateful = entry.spec().behaviour() instanceof Handoff && entry.state() == ChildState.RUNNING;
         boolean running = entry.state() == ChildState.RUNNING;
@@ -291,18 +296,15 @@ final class Moves {
         Move move = new Move(entry, target.get(), cause(to), node.newRef(), phase);
         move.inheritance = context.inheritance(entry.key());
         open.put(entry.key(), move);
-        takeSlot(move);
+        slots.take(move.suspension, move.target);
         Entry leaving = context.change(entry, ChildState.HANDING_OVER, stateful ? entry.pid() : Optional.empty());
         enter(move, phase);
         switch (phase) {
-            case SUSPENDING -> {
-                suspend(move, Export.AFTER_REPLIES);
-                move.timeouts.add(Self.sendAfter(EXPORT_WAIT, new ExportDue(move.key, move.step)));
-            }
+            case SUSPENDING -> suspend(move, Export.AFTER_REPLIES);
             case STOPPING -> stop(entry.spec(), move.pid.orElseThrow());
             case ADOPTING -> send(leaving, move);
         }
-        return true;
+        return Optional.of(move);
     }
 
     private Arrival.Cause cause(Optional<NodeName> wished) {
@@ -319,9 +321,8 @@ final class Moves {
     private void enter(Move move, Phase phase) {
         move.phase = phase;
         move.step = ++steps;
-        if (phase != Phase.STOPPING) {
-            move.timeouts.add(
-                    Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step)));
+        if (phase != Phase.STOPPING && !context.isLeaving()) {
+            Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
         }
     }
 
@@ -339,8 +340,8 @@ final class Moves {
         ProcessAccess.get().suspend(node, move.pid.orElseThrow(), move.suspension, Self.pid(), when);
     }
 
-    void exportDue(ExportDue due) {
-        exportsDue.add(due);
+    void exportsDue(ExportsDue due) {
+        exportsDue.addAll(due.exports());
         advance();
     }
 
@@ -353,7 +354,8 @@ final class Moves {
         NodeName target = move.target.node();
         if (node.understands(target, Feature.PACKED_STATES)
                 || context.server(target).isEmpty()) {
-            takeSlot(move);
+            slots.take(move.suspension, move.target);
+            slots.startTimers(List.of(move.suspension));
             suspend(move, Export.AT_ONCE);
         }
     }
@@ -371,7 +373,8 @@ final class Moves {
                 Self.sendAfter(
                         EXPORT_RETRY.delay(move.exportRefusals++),
                         new SupervisorProtocol.SuspendAgain((String) key.value(), move.step));
-                freeSlot(move.suspension);
+                slots.free(move.suspension);
+                advance();
             }
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
@@ -452,6 +455,7 @@ final class Moves {
         }
         // Replicate pending changes first, so that no earlier update about the child arrives after this message.
         context.flushIfChanged(move.key);
+        slots.sent(move.suspension, move.target);
         try {
             Self.cast(
                     move.target,
@@ -501,6 +505,7 @@ final class Moves {
     void adopted(Entry now, Token former) {
         Move move = adopting((String) now.key().value(), former);
         if (move != null) {
+            heard(now);
             close(move);
             context.mine(move.key).ifPresent(entry -> context.moved(entry, now));
             move.pid.filter(_ -> !move.ended).ifPresent(pid -> {

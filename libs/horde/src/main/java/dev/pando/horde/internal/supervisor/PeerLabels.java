@@ -85,8 +85,16 @@ final class PeerLabels {
     }
 
     boolean isInZone(Pid server) {
+        return isAt(Distance.SAME_ZONE, server);
+    }
+
+    boolean isInOtherRegion(Pid server) {
+        return isAt(Distance.OTHER_REGION, server);
+    }
+
+    private boolean isAt(Distance distance, Pid server) {
         Peer peer = peers.get(server.node());
-        return peer != null && peer.distance() == Distance.SAME_ZONE;
+        return peer != null && peer.distance() == distance;
     }
 
     // ---- absence

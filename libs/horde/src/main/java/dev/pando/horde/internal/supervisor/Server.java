@@ -14,7 +14,6 @@ import dev.pando.core.Name;
 import dev.pando.core.Notice;
 import dev.pando.core.Passivation;
 import dev.pando.core.Pid;
-import dev.pando.core.Ref;
 import dev.pando.core.Registration;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
@@ -71,8 +70,8 @@ public record Server(
                 case Down down -> state.down(down);
                 case NodeUp up -> state.nodeUp(up);
                 case HandOver.Suspended suspended -> state.suspended(suspended);
-                case Moves.SlotExpired(Ref move) -> state.moves().freeSlot(move);
-                case Moves.ExportDue due -> state.moves().exportDue(due);
+                case Moves.ExportsDue due -> state.moves().exportsDue(due);
+                case MoveSlots.Timeout timeout -> state.moves().timedOut(timeout);
                 case IdleChildren.Due _ -> state.checkIdle();
                 case PausedChildren.Expired expired -> state.expired(expired);
                 case Passivation.Answer answer -> state.answered(answer);

@@ -140,6 +140,10 @@ final class Specs {
 
     /// Why this node would misread a state. One that it may only fail to read is worth a try.
     Optional<String> misreading(Owner owner, String kind, Exported state, ChildSpec own) {
+        if (kind.equals(kindOf(own))
+                && builds.of(owner).filter(builds.own()::readsLike).isPresent()) {
+            return Optional.empty();
+        }
         return stateChanges(owner, kind, state.version(), own).stream()
                 .filter(change -> change.isBreaking() && change.effect() != Change.Effect.FAILS)
                 .map(Specs::describe)

@@ -119,7 +119,8 @@ final class SupervisorState implements Moves.Context {
         this.paused = new PausedChildren(node, options, records, eventLog);
         this.merges = new Merges(node, replica, peers, specs, idle, eventLog);
         this.losers = new ConflictLosers(node, merges, options.handOver(), eventLog);
-        this.moves = new Moves(node, this, options.handOver(), eventLog);
+        var slots = new MoveSlots(node.host().clock(), directory.hasWorkers(), peers.labels(), options.drain());
+        this.moves = new Moves(node, this, slots, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer, specs);
         this.children = new LocalChildren(
@@ -449,11 +450,6 @@ final class SupervisorState implements Moves.Context {
     }
 
     @Override
-    public boolean pacesMoves() {
-        return !directory.hasWorkers();
-    }
-
-    @Override
     public boolean isLeaving() {
         return peers.isLeaving();
     }
@@ -564,6 +560,7 @@ final class SupervisorState implements Moves.Context {
         for (Entry entry : update.entries()) {
             if (entry.isLost() || entry.claim().isOf(server.node(), server.incarnation())) {
                 hear(specs.received(entry, Owner.of(server)));
+                moves.heard(entry);
                 if (entry.isLost()) {
                     if (!peers.hasOwnerOf(entry)) {
                         builds.reported(entry, server);
@@ -576,7 +573,7 @@ final class SupervisorState implements Moves.Context {
                 .flatMap(key -> records.get(key).stream())
                 .filter(Entry::isLost)
                 .toList());
-        moves.advanceEarly();
+        moves.advanceAfterUpdate();
     }
 
     private void hear(Entry told) {
@@ -668,7 +665,7 @@ final class SupervisorState implements Moves.Context {
         merges.lost(server);
         records.askAgain();
         moves.lost(server);
-        moves.advanceEarly();
+        moves.advanceAfterUpdate();
         rebalancer.membersChanged();
         guard.lost(server);
         Set<Owner> owners = new HashSet<>();

@@ -2,11 +2,12 @@ package dev.pando.horde.internal.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class MovePaceTest {
-    private final MovePace pace = new MovePace();
+    private final MovePace pace = new MovePace(Duration.ofSeconds(3));
     private int waiting = 300;
 
     @Test
@@ -30,7 +31,7 @@ final class MovePaceTest {
 
     private int begin(int underWay, long millis) {
         int begun = 0;
-        while (waiting > 0 && pace.tryBegin(underWay + begun, waiting, millis * 1_000_000)) {
+        while (waiting > 0 && pace.tryBegin(underWay + begun < 4, waiting, millis * 1_000_000)) {
             begun++;
             waiting--;
         }

@@ -1,0 +1,127 @@
+package dev.pando.horde;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.Cast;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.GenServer;
+import dev.pando.core.Handoff;
+import dev.pando.core.Protocols;
+import dev.pando.core.Resources;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import dev.pando.testkit.Regions;
+import dev.pando.testkit.Setup;
+import dev.pando.testkit.SimulatedNodes;
+import dev.pando.testkit.Simulation;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A drain slows down for a target that falls behind, and not for slow workers or a distant region.
+final class DrainSpeedTest {
+    private static final int WORKERS = 300;
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Placement FIRST_NODE =
+            (_, candidates) -> Optional.of(candidates.getFirst().node());
+    private static final SupervisorOptions DEFAULTS = SupervisorOptions.of(FIRST_NODE);
+
+    record Slow(int exportMillis, int restoreMillis) implements GenServer<Slow.Touch, Long>, Handoff<Long, Long> {
+        record Touch() implements Cast {}
+
+        @Override
+        public Long init() {
+            return 0L;
+        }
+
+        @Override
+        public Step<Long> handle(Touch touch, Long state) {
+            return Step.noReply(state);
+        }
+
+        @Override
+        public Long export(Long state) {
+            Self.sleep(Duration.ofMillis(exportMillis));
+            return state;
+        }
+
+        @Override
+        public Long restore(Long state, int version) {
+            Self.sleep(Duration.ofMillis(restoreMillis));
+            return state;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 0", "0, 200"})
+    void slowCallbacksRunConcurrently(int exportMillis, int restoreMillis) {
+        try (var nodes = start(Regions.none(), new Slow(exportMillis, restoreMillis), DEFAULTS)) {
+            assertThat(drain(nodes)).isLessThan(Duration.ofMillis(300));
+        }
+    }
+
+    @Test
+    void aDrainToAnotherRegionTakesOneRoundTrip() {
+        try (var nodes = start(Regions.threeContinents(), new Slow(0, 0), DEFAULTS)) {
+            assertThat(drain(nodes)).isLessThan(Continents.ROUND_TRIP.multipliedBy(2));
+        }
+    }
+
+    @Test
+    void mostWorkersKeepRunningWhileTheirTargetStalls() {
+        try (var nodes = start(Regions.none(), new Slow(0, 0), DEFAULTS)) {
+            assertThat(suspendedDuringStall(nodes)).isBetween(1L, 64L);
+            assertThat(drain(nodes)).isLessThan(Duration.ofMillis(200));
+        }
+    }
+
+    @Test
+    void allMovesBeginWithinHalfOfTheDeadlineEvenIfTheirTargetStalls() {
+        try (var nodes = start(Regions.none(), new Slow(0, 0), DEFAULTS.drain(Duration.ofSeconds(1)))) {
+            assertThat(suspendedDuringStall(nodes)).isEqualTo(WORKERS);
+        }
+    }
+
+    private static long suspendedDuringStall(SimulatedNodes<DistributedSupervisor> nodes) {
+        DistributedSupervisor leaver = nodes.member("n1").app();
+        nodes.pause("n2", Duration.ofSeconds(1));
+        leaver.node().spawn(() -> leaver.drain(TIMEOUT));
+        nodes.runFor(Duration.ofMillis(900));
+        return leaver.children().stream()
+                .filter(child -> child.state() == ChildState.HANDING_OVER)
+                .count();
+    }
+
+    private static SimulatedNodes<DistributedSupervisor> start(
+            Regions regions, Slow worker, SupervisorOptions options) {
+        var nodes = SimulatedNodes.start(
+                Simulation.of(1),
+                2,
+                Setup.of(
+                        Protocols.of(Slow.class),
+                        Resources::none,
+                        regions,
+                        (_, cluster) -> DistributedSupervisor.start(cluster, "slow", options)));
+        nodes.runFor(Duration.ofSeconds(3));
+        DistributedSupervisor first = nodes.member("n1").app();
+        for (int i = 0; i < WORKERS; i++) {
+            ChildSpec spec = ChildSpec.of("w" + i, worker);
+            first.node().spawn(() -> first.startOrGet(spec));
+        }
+        nodes.runFor(Duration.ofSeconds(1));
+        assertThat(first.children()).hasSize(WORKERS);
+        return nodes;
+    }
+
+    private static Duration drain(SimulatedNodes<DistributedSupervisor> nodes) {
+        DistributedSupervisor leaver = nodes.member("n1").app();
+        var clock = leaver.node().host().clock();
+        return nodes.call(leaver.node(), () -> {
+            long start = clock.nanos();
+            assertThat(leaver.drain(TIMEOUT)).isZero();
+            return Duration.ofNanos(clock.nanos() - start);
+        });
+    }
+}
