@@ -132,7 +132,7 @@ enum PublishedRow {
             case DONATIONS_CLUSTER -> "because three JVMs share the same processors, and each commits smaller batches";
             case DONATIONS_TUNED -> "because three JVMs share the same processors, and trade speed for a short warm-up";
             case WORKERS_RESTART ->
-                "because a call waits for a wave of up to 256 moves with their states, whereas Pekko drops the states";
+                "because a call waits while its worker moves with its state, whereas Pekko drops the state";
             case LONE_SAGA, DISTANT_LONE_SAGA ->
                 "because each of its transactions takes more processor time, in the JVM and in Pando's SQL functions,"
                         + " and no other saga shares it";
