@@ -84,6 +84,7 @@
         <exclude>io.fabric8:kubernetes-model-metrics</exclude>
         <exclude>io.fabric8:kubernetes-model-networking</exclude>
         <exclude>io.fabric8:kubernetes-model-node</exclude>
+        <exclude>io.fabric8:kubernetes-model-policy</exclude>
         <exclude>io.fabric8:kubernetes-model-rbac</exclude>
         <exclude>io.fabric8:kubernetes-model-resource</exclude>
         <exclude>io.fabric8:kubernetes-model-scheduling</exclude>
