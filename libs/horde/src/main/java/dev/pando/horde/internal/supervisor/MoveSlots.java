@@ -6,6 +6,7 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.spi.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.Set;
 final class MoveSlots {
 
     private static final int SLOTS = 512;
-    private static final Duration SLOT_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration SLOT_TIMEOUT_MAX = Duration.ofMillis(500);
     private static final int BATCH_MIN = 16;
 
     /// No window can measure the cost of a shard, which reads its entities after the move.
@@ -26,6 +27,9 @@ final class MoveSlots {
 
     /// Leaves the last shards of a graceful shutdown their whole time to stop.
     private static final Duration SHARD_BACKLOG_TIME = Duration.ofSeconds(3);
+
+    /// For workers whose supervisor does not drain at shutdown, and so has no deadline.
+    private static final Duration DEFAULT_BACKLOG_TIME = Duration.ofSeconds(10);
 
     /// The moves of a batch share their timers, which would otherwise outnumber their messages.
     sealed interface Timeout extends Notice {}
@@ -39,6 +43,7 @@ final class MoveSlots {
     private final PeerLabels labels;
     private final Set<Ref> taken = new HashSet<>();
     private final MovePace pace;
+    private final Duration slotTimeout;
     private MoveWindow window = new MoveWindow();
 
     /// @param drain the deadline of a graceful shutdown
@@ -46,7 +51,11 @@ final class MoveSlots {
         this.clock = clock;
         this.hasWorkers = hasWorkers;
         this.labels = labels;
-        this.pace = new MovePace(hasWorkers ? drain.dividedBy(2) : SHARD_BACKLOG_TIME);
+        Duration ofWorkers = drain.isZero() ? DEFAULT_BACKLOG_TIME : drain.dividedBy(2);
+        Duration backlogTime = hasWorkers ? ofWorkers : SHARD_BACKLOG_TIME;
+        this.pace = new MovePace(backlogTime);
+        // While a target stalls, only an expiring slot lets the pace catch up.
+        this.slotTimeout = Collections.min(List.of(SLOT_TIMEOUT_MAX, backlogTime.dividedBy(4)));
     }
 
     /// Called while nothing moves. The next targets may be new, and their code not yet compiled.
@@ -79,7 +88,7 @@ final class MoveSlots {
     }
 
     void startTimers(List<Ref> batch) {
-        Self.sendAfter(SLOT_TIMEOUT, new Expired(batch));
+        Self.sendAfter(slotTimeout, new Expired(batch));
         if (hasWorkers) {
             Self.sendAfter(MoveWindow.BUSY_AFTER, new Busy(batch));
         }

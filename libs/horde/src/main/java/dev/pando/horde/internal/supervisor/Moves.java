@@ -61,6 +61,9 @@ final class Moves {
     private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final int ROUNDS_MAX = 8;
 
+    /// Outside of a drain, a move aborts at its timeout. So slow moves must not pile up at their target.
+    private static final int OPEN_WITHOUT_DRAIN_MAX = 256;
+
     /// Timer: the children of a batch have had their [#EXPORT_WAIT].
     record ExportsDue(List<ExportDue> exports) implements Notice {}
 
@@ -206,7 +209,9 @@ final class Moves {
             return;
         }
         List<Move> batch = new ArrayList<>();
-        while (!queue.isEmpty() && slots.tryBegin(queue.size())) {
+        while (!queue.isEmpty()
+                && (context.isLeaving() || open.size() < OPEN_WITHOUT_DRAIN_MAX)
+                && slots.tryBegin(queue.size())) {
             Wish wish = queue.remove();
             Optional<Entry> entry = context.mine(wish.key());
             if (entry.filter(context::isHeldByFormer).isPresent()) {
