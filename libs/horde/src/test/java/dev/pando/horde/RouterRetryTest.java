@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,27 @@ class RouterRetryTest {
         assertThat(reason).isNotNull().isNotInstanceOfAny(ExitReason.NoProcess.class, ExitReason.Overloaded.class);
         assertThat(StateNotStored.in(reason).map(StateNotStored::outcome))
                 .isNotEqualTo(Optional.of(StateNotStored.Outcome.NOT_HANDLED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostMajorityHasACauseOnlyIfTheRequestWasSentBefore(boolean sent) {
+        Pid worker = wallets.pid("a");
+        var noQuorum = new ExitReason.NoQuorum(wallets.node().name());
+        var hasMajority = new AtomicBoolean(sent);
+        Router<String> partitioned = Router.to(wallets.node(), (_, _) -> {
+            if (hasMajority.getAndSet(false)) {
+                return worker;
+            }
+            throw new ExitException(noQuorum);
+        });
+
+        var answer = partitioned.callAsync("a", new Wallet.AddSlowly(1, TIMEOUT), Duration.ofSeconds(8));
+        wallets.nodes.runFor(Duration.ofSeconds(9));
+
+        ExitException failure = (ExitException) answer.exceptionNow();
+        assertThat(failure.reason()).isEqualTo(noQuorum);
+        assertThat(failure.getCause() instanceof ExitException).isEqualTo(sent);
     }
 
     @ParameterizedTest

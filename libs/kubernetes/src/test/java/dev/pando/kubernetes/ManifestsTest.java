@@ -64,9 +64,13 @@ final class ManifestsTest {
         try (Stream<Path> files = Files.list(FOLDER)) {
             return files.filter(file -> file.toString().endsWith(".yaml"))
                     .sorted()
-                    .flatMap(file -> Arrays.stream(text(file).split("(?m)^---$")))
+                    .flatMap(ManifestsTest::documentsOf)
                     .toList();
         }
+    }
+
+    private static Stream<String> documentsOf(Path file) {
+        return Arrays.stream(text(file).split("(?m)^---$"));
     }
 
     private static String text(Path file) {
@@ -94,7 +98,9 @@ final class ManifestsTest {
 
     @TestFactory
     Stream<DynamicTest> eachManifestIsOfAKnownKindAndHasKnownFieldsOnly() throws IOException {
-        return documents().stream().map(document -> {
+        Stream<String> ofWorkers = Stream.of("finance", "spring-boot-finance")
+                .flatMap(example -> documentsOf(FOLDER.resolveSibling(example).resolve("kubernetes.yaml")));
+        return Stream.concat(documents().stream(), ofWorkers).map(document -> {
             HasMetadata object = parsed(document);
             return DynamicTest.dynamicTest(
                     object.getKind() + " " + object.getMetadata().getName(), () -> {

@@ -3,20 +3,36 @@ package dev.pando.spring;
 import static dev.pando.spring.Instance.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.core.ChildSpec;
+import dev.pando.horde.DistributedSupervisor;
 import dev.pando.spring.internal.node.BeanTree;
+import dev.pando.sql.DurableTimers;
+import dev.pando.tills.Till;
 import dev.pando.tills.TillsApplication;
 import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.annotation.Bean;
 
 /// A web application with workers.
 @Tag("slow")
 final class ObservedBeansTest {
+
+    static final class Reminders {
+        @Bean
+        DurableTimers reminders(DataSource source, DistributedSupervisor tills) {
+            return DurableTimers.of(
+                    source,
+                    "reminders",
+                    id -> tills.startOrGet(ChildSpec.of(id, new Till(id))).pid());
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -29,6 +45,7 @@ final class ObservedBeansTest {
                         "management.endpoint.health.show-details=always");
         if (hasDatabase) {
             builder.properties("spring.datasource.url=" + Instance.sqlite(folder), "pando.supervise-beans=true");
+            builder.sources(Reminders.class);
         }
         try (Instance tills = new Instance(builder.run());
                 EventClient tab = EventClient.open(tills.request("/watch/ada"))) {
@@ -42,6 +59,8 @@ final class ObservedBeansTest {
             assertThat(get(tills, "/actuator/metrics"))
                     .contains("pando.workers.down", "pando.cluster.members", "pando.calls");
             assertThat(get(tills, "/actuator/metrics/pando.health.problem")).contains("tills.types");
+            assertThat(get(tills, "/actuator/metrics/pando.timers.late").contains("reminders"))
+                    .isEqualTo(hasDatabase);
             try (EventClient console = EventClient.open(tills.request("/actuator/pando/api/live"))) {
                 console.awaitText("\"tills\"");
             }

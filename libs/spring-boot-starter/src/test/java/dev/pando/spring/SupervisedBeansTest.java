@@ -116,6 +116,24 @@ final class SupervisedBeansTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void theFirstCallsOfANewInstanceReachTheRunningWorkers(boolean hasDatabase) throws IOException {
+        List<ApplicationContextRunner> pair = pair(hasDatabase);
+        pair.getFirst().run(first -> {
+            IntStream.range(0, 10).forEach(id -> add(first, "till" + id));
+
+            pair.getLast()
+                    .run(second -> assertThat(IntStream.range(0, 10).mapToLong(id -> add(second, "till" + id)))
+                            .containsOnly(2L));
+        });
+    }
+
+    @Test
+    void anInstanceStartsAloneIfItsPeersAreDown() throws IOException {
+        pair(false).getLast().run(context -> assertThat(add(context, "ada")).isOne());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void beansWorkAgainAfterARestartOfTheCluster(boolean hasDatabase) throws IOException {
         List<ApplicationContextRunner> pair = pair(hasDatabase);
         pair.getFirst()

@@ -35,11 +35,18 @@ final class Failures {
             unknownOutcome.addSuppressed(failure);
             failure = unknownOutcome;
         }
-        if (!(failure.reason() instanceof ExitReason.Timeout)) {
-            return failure;
-        }
-        ExitException overall = new ExitException(new ExitReason.Timeout(timeout));
-        overall.initCause(failure);
+        return switch (failure.reason()) {
+            case ExitReason.Timeout _ -> withCause(new ExitReason.Timeout(timeout), failure);
+            // These reasons do not say whether the request has reached a worker.
+            case ExitReason.NoQuorum _, ExitReason.NotStarted _ ->
+                unknownOutcome == null ? failure : withCause(failure.reason(), unknownOutcome);
+            default -> failure;
+        };
+    }
+
+    private static ExitException withCause(ExitReason reason, ExitException cause) {
+        ExitException overall = new ExitException(reason);
+        overall.initCause(cause);
         return overall;
     }
 

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Gives health checks and meters what [DistributedSupervisor] keeps out of its public API. That class registers
-/// itself here when it is initialized. Only [#typesProblem] blocks.
+/// itself here when it is initialized. Only [#typesProblem] and [#knowsAllWorkers] block.
 public final class SupervisorAccess {
 
     /// A problem of some children, with the description of one of them.
@@ -52,6 +52,11 @@ public final class SupervisorAccess {
     /// Why this node's build keeps it from getting ready. Takes at most 500 ms.
     public static Optional<String> typesProblem(DistributedSupervisor supervisor) {
         return directory(supervisor).readiness().problem();
+    }
+
+    /// Whether a new node has received the workers of all nodes that it is connected to. Takes at most 500 ms.
+    public static boolean knowsAllWorkers(DistributedSupervisor supervisor) {
+        return directory(supervisor).readiness().hasComparedAll();
     }
 
     /// A difference between the builds that does not affect readiness.

@@ -7,6 +7,7 @@ import dev.pando.cluster.Cookie;
 import dev.pando.cluster.Location;
 import dev.pando.cluster.Tls;
 import dev.pando.cluster.discovery.DiscoveryStrategy;
+import dev.pando.cluster.discovery.Endpoint;
 import dev.pando.cluster.discovery.Gossip;
 import dev.pando.cluster.discovery.HostsFile;
 import dev.pando.cluster.discovery.LocalPorts;
@@ -120,12 +121,24 @@ public final class ClusterSettings {
     /// On the default address, each pod would get ready as a cluster of its own.
     private void requireHost(Topology topology) {
         boolean worksOnLoopback = switch (topology.strategy()) {
-            case StaticHosts _, LocalPorts _, HostsFile _, Gossip _ -> true;
+            case StaticHosts fixed -> fixed.hosts().stream().allMatch(ClusterSettings::isLoopback);
+            case LocalPorts _, HostsFile _, Gossip _ -> true;
             default -> false;
         };
         if (!worksOnLoopback && properties.cluster().host() == null) {
             throw new OptionException("pando.cluster.host: is missing; give the address that pando.topologies."
                     + topology.name() + " finds for this instance, such as the IP address of its pod");
+        }
+    }
+
+    /// Resolves no name, because a peer's DNS record may not exist yet.
+    private static boolean isLoopback(String endpoint) {
+        String host = Endpoint.parse("hosts", endpoint).host();
+        try {
+            return host.equalsIgnoreCase("localhost")
+                    || InetAddress.ofLiteral(host).isLoopbackAddress();
+        } catch (IllegalArgumentException _) {
+            return false;
         }
     }
 

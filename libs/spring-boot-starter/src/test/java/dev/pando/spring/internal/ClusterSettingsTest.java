@@ -120,6 +120,8 @@ final class ClusterSettingsTest {
                 "t.config.port=1|pando.topologies.t.strategy: is missing",
                 "t.strategy=DNSPoll|pando.topologies.t.config.query: is missing",
                 "t.strategy=DNSPoll t.config.query=q.test|pando.cluster.host: is missing",
+                "t.strategy=Epmd t.config.hosts=127.0.0.1,192.0.2.1|pando.cluster.host: is missing",
+                "t.strategy=Epmd t.config.hosts=app@peer.test:7800|pando.cluster.host: is missing",
                 "t.strategy=Gossip t.config.query=q|pando.topologies.t.config.query: there is no such option",
                 "t.strategy=Gossip t.config.multicast-ttl=300|pando.topologies.t.config.multicast-ttl: 300",
                 "t.strategy=LocalEpmd t.lookup=5|pando.topologies.t.lookup: the number has no unit",
@@ -143,6 +145,13 @@ final class ClusterSettingsTest {
                     settings.withoutDatabase();
                 })
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void fixedHostsOnLoopbackNeedNoAddress() {
+        ClusterSettings settings = settings("t.strategy=Epmd t.config.hosts=a@localhost,127.0.0.2:7801,[::1]:7802");
+
+        assertThat(settings.withoutDatabase().host()).isEqualTo("127.0.0.1");
     }
 
     @Test

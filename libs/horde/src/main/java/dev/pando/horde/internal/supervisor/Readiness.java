@@ -65,9 +65,20 @@ public final class Readiness {
         return warning;
     }
 
-    /// Why the node is not ready. Until it has been, this asks the nodes that have not reported their workers whether
-    /// they run the supervisor at all.
+    /// Why the node is not ready.
     public Optional<String> problem() {
+        probeSilentNodes();
+        return verdict();
+    }
+
+    public boolean hasComparedAll() {
+        probeSilentNodes();
+        return uncompared().isEmpty();
+    }
+
+    /// Until the node has been ready, asks the nodes that have not reported their workers whether they run the
+    /// supervisor at all.
+    private void probeSilentNodes() {
         List<RemoteName> silent = uncompared().stream().map(server::on).toList();
         if (!silent.isEmpty()) {
             Map<Dest, ExitReason> failures = cluster.node()
@@ -77,7 +88,6 @@ public final class Readiness {
                     .filter(other -> failures.get(other) instanceof ExitReason.NoProcess)
                     .forEach(other -> compared(other.node()));
         }
-        return verdict();
     }
 
     /// Notes that all health checks have passed, unless the node has connected to another one meanwhile.

@@ -22,6 +22,8 @@ import dev.pando.observer.internal.QuorumCheck;
 import dev.pando.observer.internal.Schedules;
 import dev.pando.spring.internal.node.BeanTree;
 import dev.pando.spring.internal.schedule.Scheduler;
+import dev.pando.sql.DurableTimers;
+import dev.pando.sql.SqlMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.Collection;
@@ -101,6 +103,7 @@ record Observed(
             case Singleton singleton ->
                 with(checks.check(name + ".running", Severity.WARNING, singleton::problem), console);
             case Groups groups -> with(checks, console.groups(groups));
+            case DurableTimers timers -> with(SqlMeters.of(cluster.node(), timers));
             case Topologies topologies -> {
                 String prefix = name.equals(BeanTree.TOPOLOGIES) ? "" : name + ".";
                 yield with(
@@ -116,6 +119,14 @@ record Observed(
         return new Observed(cluster, monitor, moreChecks, moreViews, meters, beans);
     }
 
+    private Observed with(MeterBinder moreMeters) {
+        MeterBinder all = registry -> {
+            meters.bindTo(registry);
+            moreMeters.bindTo(registry);
+        };
+        return new Observed(cluster, monitor, checks, console, all, beans);
+    }
+
     /// Loaded only if `pando-global` is present.
     private static final class Global {
 
@@ -123,16 +134,8 @@ record Observed(
             if (!(bean instanceof GlobalRegistry registry)) {
                 return node;
             }
-            return new Observed(
-                    node.cluster,
-                    node.monitor,
-                    node.checks.check(name + ".quorum", new QuorumCheck(node.cluster, registry)),
-                    node.console.registry(registry),
-                    meters -> {
-                        node.meters.bindTo(meters);
-                        new GlobalMeters(registry).bindTo(meters);
-                    },
-                    node.beans);
+            HealthChecks checks = node.checks.check(name + ".quorum", new QuorumCheck(node.cluster, registry));
+            return node.with(checks, node.console.registry(registry)).with(new GlobalMeters(registry));
         }
     }
 }

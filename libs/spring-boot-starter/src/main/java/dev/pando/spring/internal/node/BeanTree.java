@@ -95,6 +95,7 @@ public final class BeanTree implements SmartLifecycle {
                     "Pando starts each Supervisable bean, but " + e.reason().describe(), e);
         }
         running = true;
+        new ClusterJoin(cluster.node(), children.values()).await();
     }
 
     private static ChildSpec named(String id, ChildSpec spec) {

@@ -6,6 +6,7 @@ import dev.pando.Pando;
 import dev.pando.RefusedException;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
+import dev.pando.core.StateNotStored;
 import jakarta.servlet.http.HttpServletRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,11 +46,14 @@ final class CallExceptionAdvice {
 
     @ExceptionHandler
     ResponseEntity<ProblemDetail> answer(ExitException failure, HttpServletRequest request) {
-        Reason reason = classify(failure.reason());
+        Reason reason = classify(failure);
         ProblemDetail problem = problem(reason);
         if (reason == Reason.FAILED) {
             // A server has no transaction that would undo its effects.
             problem.setDetail("The request has failed.");
+        } else if (reason == Reason.UNAVAILABLE) {
+            // Without a router, the reason may be that of a call which the handler has made.
+            problem.setDetail("The service is unavailable.");
         }
         return answer(failure, reason, problem, request);
     }
@@ -109,26 +113,42 @@ final class CallExceptionAdvice {
     static boolean isTransient(Throwable failure) {
         Reason reason = switch (failure) {
             case EntityException entity -> entity.reason();
-            case ExitException exit -> classify(exit.reason());
+            case ExitException exit -> classify(exit);
             default -> Reason.FAILED;
         };
         return reason == Reason.UNAVAILABLE || reason == Reason.UNKNOWN_OUTCOME;
     }
 
+    /// A router gives an earlier attempt that may have been handled as the cause.
+    private static Reason classify(ExitException failure) {
+        Reason reason = classify(failure.reason());
+        return reason == Reason.UNAVAILABLE && failure.getCause() instanceof ExitException
+                ? Reason.UNKNOWN_OUTCOME
+                : reason;
+    }
+
     private static Reason classify(ExitReason reason) {
         return switch (reason) {
-            case ExitReason.NoQuorum _, ExitReason.NoProcess _, ExitReason.Overloaded _, ExitReason.Moved _ ->
-                Reason.UNAVAILABLE;
+            case ExitReason.NoQuorum _, ExitReason.NoProcess _, ExitReason.Overloaded _ -> Reason.UNAVAILABLE;
             case ExitReason.Timeout _,
                     ExitReason.NoConnection _,
                     ExitReason.Shutdown _,
                     ExitReason.Killed _,
-                    ExitReason.NameConflict _ -> Reason.UNKNOWN_OUTCOME;
-            case ExitReason.Crash _,
-                    ExitReason.NotAccepted _,
-                    ExitReason.NotStarted _,
-                    ExitReason.Normal _,
-                    ExitReason.Other _ -> Reason.FAILED;
+                    ExitReason.NameConflict _,
+                    ExitReason.Moved _ -> Reason.UNKNOWN_OUTCOME;
+            case ExitReason.NotStarted start -> classifyStoreFailure(start.reason());
+            case ExitReason.Other _ -> reason.isShutdown() ? Reason.UNKNOWN_OUTCOME : classifyStoreFailure(reason);
+            case ExitReason.Crash _, ExitReason.NotAccepted _, ExitReason.Normal _ -> Reason.FAILED;
         };
+    }
+
+    private static Reason classifyStoreFailure(ExitReason reason) {
+        return StateNotStored.in(reason)
+                .map(failure -> switch (failure.outcome()) {
+                    case NOT_HANDLED -> Reason.UNAVAILABLE;
+                    case NOT_CONFIRMED, REPLACED -> Reason.UNKNOWN_OUTCOME;
+                    case REFUSED -> Reason.FAILED;
+                })
+                .orElse(Reason.FAILED);
     }
 }

@@ -8,6 +8,7 @@ import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.StateNotStored;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,31 @@ final class CallExceptionAdviceTest {
                 advice.answer(failure, new MockHttpServletRequest()).getBody());
 
         assertThat("Answer.choice is null".equals(problem.getDetail())).isEqualTo(included);
+    }
+
+    @Test
+    void aLostMajorityInvitesNoRetryIfAnEarlierAttemptMayHaveBeenHandled() {
+        var failure = new ExitException(new ExitReason.NoQuorum(NodeName.of("alpha")));
+        failure.initCause(new ExitException(new ExitReason.Timeout(Node.CALL)));
+
+        assertThat(status(failure)).isEqualTo(504);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NOT_HANDLED, 503", "NOT_CONFIRMED, 504", "REPLACED, 504", "REFUSED, 500"})
+    void aFailureOfADurableServersStoreHasTheStatusOfItsOutcome(StateNotStored.Outcome outcome, int status) {
+        ExitReason reason = ExitReason.Other.of(new StateNotStored("ada", outcome, ""));
+
+        assertThat(status(new ExitException(reason))).isEqualTo(status);
+        assertThat(status(new ExitException(new ExitReason.NotStarted("ada", reason))))
+                .isEqualTo(status);
+    }
+
+    private static int status(ExitException failure) {
+        return new CallExceptionAdvice(new MockEnvironment())
+                .answer(failure, new MockHttpServletRequest())
+                .getStatusCode()
+                .value();
     }
 
     @Test
