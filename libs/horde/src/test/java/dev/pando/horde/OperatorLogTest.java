@@ -12,6 +12,7 @@ import dev.pando.cluster.discovery.Topology;
 import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.GenServer;
+import dev.pando.core.Handoff;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
@@ -148,6 +149,12 @@ class OperatorLogTest {
         List<String> stop = lines();
         assertThat(warnings(stop)).as("shut down gracefully").isEmpty();
         assertThat(stop).filteredOn(line -> line.endsWith("leaves its cluster")).hasSize(3);
+        assertThat(stop)
+                .filteredOn(line -> line.contains("has handed over all"))
+                .hasSize(2);
+        assertThat(stop)
+                .filteredOn(line -> line.contains("states in memory are lost"))
+                .hasSize(1);
     }
 
     private void stopAll() {
@@ -192,6 +199,38 @@ class OperatorLogTest {
 
         assertThat(logged.take())
                 .anyMatch(line -> line.contains("could not start child 'ada'") && line.contains("no tariff"));
+    }
+
+    @Test
+    void aRestartAfterACrashNamesItsChildAndTheLostState() {
+        lines();
+        TestCluster.Member<App> one = nodes.member("n1");
+        nodes.names().forEach(name -> nodes.member(name).node().addProtocols(Protocols.of(Throwing.class)));
+
+        nodes.run(
+                one.node(),
+                () -> Self.cast(
+                        one.app()
+                                .workers()
+                                .startOrGet(ChildSpec.of("ada", new Throwing()))
+                                .pid(),
+                        new Broken.Ping()));
+        nodes.runFor(LONG);
+
+        assertThat(logged.take())
+                .anySatisfy(line -> assertThat(line).contains("restarts child 'ada'", "no tariff", "is lost"));
+    }
+
+    record Throwing() implements GenServer<Broken.Ping, String>, Handoff.AsIs<String> {
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(Broken.Ping ping, String state) {
+            throw new IllegalStateException("no tariff");
+        }
     }
 
     record Broken() implements GenServer<Broken.Ping, String> {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 
 /// A web application with workers.
@@ -69,11 +71,21 @@ final class ObservedBeansTest {
             assertThat(overflow.statusCode()).isEqualTo(500);
             assertThat(overflow.headers().firstValue("Content-Type")).contains("application/problem+json");
 
+            assertThat(isReady(tills)).isTrue();
             tills.bean(BeanTree.class).stop();
+            assertThat(isReady(tills)).isFalse();
             assertThat(send(tills.request("/actuator/health/readiness")).statusCode())
                     .isEqualTo(503);
             assertThat(get(tills, "/actuator/health")).contains("tills.placement");
         }
+    }
+
+    /// As the manual advises for scheduled methods.
+    private static boolean isReady(Instance instance) {
+        return instance.bean(HealthEndpoint.class)
+                .healthForPath("readiness")
+                .getStatus()
+                .equals(Status.UP);
     }
 
     private static String get(Instance instance, String path) throws IOException, InterruptedException {

@@ -26,6 +26,7 @@ import dev.pando.spring.internal.node.PandoNodeAutoConfiguration;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tills.Till;
 import dev.pando.tills.Tills;
+import dev.pando.tools.Logs;
 import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -128,8 +130,12 @@ final class SupervisedBeansTest {
     }
 
     @Test
-    void anInstanceStartsAloneIfItsPeersAreDown() throws IOException {
-        pair(false).getLast().run(context -> assertThat(add(context, "ada")).isOne());
+    void anInstanceStartsAloneWithAWarningIfItsPeersAreDown() throws IOException {
+        try (Logs logged = Logs.capture(Level.WARN, "dev.pando")) {
+            pair(false).getLast().run(context -> assertThat(add(context, "ada")).isOne());
+
+            assertThat(logged.messages()).anyMatch(line -> line.contains("starts alone"));
+        }
     }
 
     @ParameterizedTest

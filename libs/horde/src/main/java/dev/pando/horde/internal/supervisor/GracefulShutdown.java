@@ -38,6 +38,9 @@ final class GracefulShutdown {
     /// The callers that wait for the drain to finish.
     private final List<From<Integer>> waiting = new ArrayList<>();
 
+    /// Whether the drain began with children whose states are in memory.
+    private boolean hadStates;
+
     GracefulShutdown(
             Node node,
             String supervisor,
@@ -63,6 +66,7 @@ final class GracefulShutdown {
     void begin(From<Integer> from) {
         waiting.add(from);
         peers.leave();
+        hadStates = records.mine().stream().anyMatch(Entry::isHandoff);
         records.mine().stream().filter(Entry::mayLeave).forEach(entry -> moves.want(entry.key(), Optional.empty()));
         moves.advance();
     }
@@ -104,7 +108,7 @@ final class GracefulShutdown {
                                     && entry.isHandoff()
                                     && expectsQuorum.getAsBoolean()))) {
                 peers.flush();
-                logLeft(left.size());
+                logLeft(left);
                 waiting.forEach(from -> from.reply(left.size()));
                 waiting.clear();
             }
@@ -116,16 +120,21 @@ final class GracefulShutdown {
         return peers.with(List.of()).isEmpty();
     }
 
-    private void logLeft(int left) {
+    private void logLeft(List<Entry> left) {
         boolean isLast = isLast();
-        if (left > 0) {
+        if (!left.isEmpty()) {
             log.atLevel(isLast ? Level.INFO : Level.WARN)
                     .log(
-                            "{} stops, and {} of supervisor '{}' with it: {}",
+                            "{} stops, and {} of supervisor '{}' with it: {}{}",
                             node,
-                            GroupedLog.count(left, "child", "children"),
+                            GroupedLog.count(left.size(), "child", "children"),
                             supervisor,
-                            isLast ? "no other node keeps running" : "no other node has taken them");
+                            isLast ? "no other node keeps running" : "no other node has taken them",
+                            left.stream().anyMatch(Entry::isHandoff)
+                                    ? ". Their states in memory are lost when it stops"
+                                    : "");
+        } else if (hadStates) {
+            log.info("{} has handed over all its children of supervisor '{}'", node, supervisor);
         }
     }
 

@@ -487,6 +487,10 @@ final class LocalChildren {
 
     private void restart(Entry entry, ExitReason reason) {
         if (options.backOff().isNone()) {
+            if (reason instanceof ExitReason.Crash) {
+                String loss = entry.isHandoff() ? ". Its state in memory is lost" : "";
+                eventLog.add(Level.WARN, "restarts", entry.id(), reason.describe() + loss);
+            }
             launch(entry.key());
         } else {
             launchLater(entry, local(entry.key()).restarts.delayAfterCrash(now()), reason);

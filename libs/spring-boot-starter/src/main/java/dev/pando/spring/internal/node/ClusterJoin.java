@@ -42,6 +42,7 @@ record ClusterJoin(Node node, Collection<Supervisable> beans) {
             Duration waited = Duration.ofNanos(node.host().clock().nanos() - start);
             Optional<String> pending = pending(waited);
             if (pending.isEmpty()) {
+                warnIfAlone();
                 return;
             }
             if (waited.compareTo(TIMEOUT) >= 0) {
@@ -54,6 +55,20 @@ record ClusterJoin(Node node, Collection<Supervisable> beans) {
                 return;
             }
         } while (!node.isClosed() && Pause.sleep(node, POLL_INTERVAL));
+    }
+
+    /// The first instance of a cluster cannot be told from one that is partitioned, so both start.
+    private void warnIfAlone() {
+        boolean isAlone = beans(Topologies.class)
+                .allMatch(topologies -> topologies.cluster().nodes().isEmpty());
+        if (isAlone
+                && beans(DistributedSupervisor.class)
+                        .anyMatch(supervisor -> supervisor.quorum().isEmpty())) {
+            log.warn(
+                    "{} has found no other instance, and starts alone. If others run, calls on this one start second"
+                            + " copies of their workers; check the network, cookie, cluster name and TLS",
+                    node);
+        }
     }
 
     /// Asks discovery first, because a supervisor waits only for the nodes that are connected.
