@@ -1,6 +1,7 @@
 package dev.pando.spring;
 
 import static dev.pando.spring.Instance.send;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.ChildSpec;
@@ -82,8 +83,7 @@ final class ObservedBeansTest {
 
     /// As the manual advises for scheduled methods.
     private static boolean isReady(Instance instance) {
-        return instance.bean(HealthEndpoint.class)
-                .healthForPath("readiness")
+        return requireNonNull(instance.bean(HealthEndpoint.class).healthForPath("readiness"))
                 .getStatus()
                 .equals(Status.UP);
     }
