@@ -37,7 +37,7 @@ public final class Rules {
     private static final DescribedPredicate<JavaClass> ACCESSORS = DescribedPredicate.describe(
             "an accessor",
             type -> type.getName()
-                    .matches("dev\\.pando\\.(core\\.internal\\.(Core|Process|Wire)|cluster\\.internal\\.Topic"
+                    .matches("dev\\.pando\\.(core\\.internal\\.(Core|Process|Wire)|cluster\\.internal\\.(Cluster|Topic)"
                             + "|horde\\.internal\\.Supervisor)Access(\\$.*)?"));
 
     public static final ArchRule BARE_CORE = classes()
@@ -244,6 +244,10 @@ public final class Rules {
     private static boolean mayUse(String user, JavaClass internal) {
         // All libraries retry, and limit their logs, in the same way.
         if (internal.getName().matches("dev\\.pando\\.core\\.internal\\.(LogLimiter|Pause)")) {
+            return true;
+        }
+        // All parts of a node join and drain together.
+        if (internal.getPackageName().equals("dev.pando.core.internal.lifecycle")) {
             return true;
         }
         // `node.conf` and the properties of Spring Boot have the same options.

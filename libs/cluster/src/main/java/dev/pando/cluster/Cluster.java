@@ -1,5 +1,6 @@
 package dev.pando.cluster;
 
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.internal.jgroups.JGroupsEngine;
 import dev.pando.cluster.internal.jgroups.JGroupsVersion;
 import dev.pando.cluster.internal.sessions.FailureTimeouts;
@@ -46,6 +47,10 @@ import java.util.function.UnaryOperator;
 public final class Cluster implements Supervisable {
 
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
+
+    static {
+        ClusterAccess.register(cluster -> cluster.sessions.connector());
+    }
 
     private final Node node;
     private final Sessions sessions;
@@ -376,6 +381,6 @@ public final class Cluster implements Supervisable {
     }
 
     private Member member() {
-        return new Member(sessions, engines, bindAttempts);
+        return new Member(this, sessions, engines, bindAttempts);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pando.cluster;
 
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.internal.jgroups.PortTakenException;
 import dev.pando.cluster.internal.sessions.Sessions;
 import dev.pando.cluster.spi.Engine;
@@ -10,10 +11,17 @@ import dev.pando.core.From;
 import dev.pando.core.GenServer;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
+import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.lifecycle.Backlogs;
+import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.internal.lifecycle.NodeDrain;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.WireException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -21,10 +29,13 @@ import java.util.function.Supplier;
 /// are addressed to the node as a whole.
 ///
 /// @param bindAttempts how many engines may try to bind a port; more than 1 if each picks another one
-record Member(Sessions sessions, Supplier<Engine> engines, int bindAttempts)
-        implements GenServer<Member.Request, Engine> {
+record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int bindAttempts)
+        implements GenServer<Member.Request, Engine>, Join.Participant {
 
     static final Name NAME = new Name("pando.cluster");
+
+    /// The view may list a member that has just crashed.
+    private static final Duration HANDSHAKES_TIMEOUT = Duration.ofSeconds(2);
 
     /// The messages between these processes.
     static final Protocols PROTOCOLS = Protocols.of(Ping.class, Failed.class);
@@ -40,6 +51,35 @@ record Member(Sessions sessions, Supplier<Engine> engines, int bindAttempts)
     @Override
     public Engine init() {
         Self.trapExits(true);
+        NodeLifecycle lifecycle = NodeLifecycle.of(Self.node());
+        announceStart(lifecycle.join());
+        Engine engine = join();
+        holdForHandshakes(lifecycle.join());
+        lifecycle.components().register(NAME.value(), cluster);
+        return engine;
+    }
+
+    private static void announceStart(Join join) {
+        Node node = Self.node();
+        if (join.isTreeStarting() && node.whereis(ClusterAccess.STARTING).isEmpty()) {
+            Pid starting = node.spawn(() -> Self.receive(Boolean.class), ClusterAccess.STARTING);
+            join.afterTreeStart(() -> node.send(starting, true));
+        }
+    }
+
+    /// The engine has joined the configured hosts, but the sessions with them begin a moment later.
+    private void holdForHandshakes(Join join) {
+        if (sessions.connector().hasOpenHandshakes()) {
+            Join.Hold hold = join.handshakes();
+            Self.spawn(() -> {
+                try (hold) {
+                    Pause.until(Self.node(), () -> !sessions.connector().hasOpenHandshakes(), HANDSHAKES_TIMEOUT);
+                }
+            });
+        }
+    }
+
+    private Engine join() {
         for (int attempt = 1; attempt < bindAttempts; attempt++) {
             try {
                 return sessions.join(engines);
@@ -87,6 +127,10 @@ record Member(Sessions sessions, Supplier<Engine> engines, int bindAttempts)
 
     @Override
     public void terminate(ExitReason reason, Engine state) {
+        NodeDrain drain = NodeLifecycle.of(Self.node()).drain();
+        if (drain.hasBegun() && !sessions.nodes().isEmpty()) {
+            drain.backlogs().flush(_ -> true, Backlogs.TIMEOUT);
+        }
         sessions.leave(state);
     }
 }

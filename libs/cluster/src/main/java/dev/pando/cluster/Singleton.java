@@ -59,7 +59,7 @@ public final class Singleton implements Supervisable {
     private Singleton(Cluster cluster, ChildSpec spec, Supplier<Election> elections) {
         this.node = cluster.node();
         this.directory = new SingletonDirectory(node, spec.id());
-        this.server = SingletonServer.childSpec(cluster, spec, elections, directory);
+        this.server = SingletonServer.childSpec(this, cluster, spec, elections, directory);
     }
 
     /// A singleton that runs only while its node holds a lease in a database.
@@ -78,7 +78,8 @@ public final class Singleton implements Supervisable {
     /// A singleton that needs neither a database nor voters, and runs once among each set of connected nodes.
     ///
     /// It runs twice during a partition, after a long pause, and while new nodes have not found each other. When
-    /// the nodes connect, the copy with the lower token stops. A new node waits 1 second for its peers.
+    /// the nodes connect, the copy with the lower token stops. A new node waits until its topologies have tried
+    /// their first addresses, and for at least 1 second.
     ///
     /// @param spec as for [#of]
     public static Singleton mayRunTwice(Cluster cluster, ChildSpec spec) {
@@ -107,8 +108,8 @@ public final class Singleton implements Supervisable {
         }
     }
 
-    /// Makes this node a candidate. The start does not wait for the singleton to run. The stop ends the process
-    /// gracefully if it runs here, and then lets another node take over.
+    /// Makes this node a candidate. The start does not wait for the singleton to run. The stop, or the
+    /// node's drain before it, ends the process gracefully if it runs here, and then lets another node take over.
     @Override
     public ChildSpec childSpec() {
         return server;
@@ -145,7 +146,7 @@ public final class Singleton implements Supervisable {
     public <R> R call(Call<R> request, Duration timeout) {
         requireNonNull(request, "request");
         long start = now();
-        Duration left = timeout;
+        Duration left = directory.awaitJoin(timeout);
         do {
             Optional<Pid> holder = whereis();
             if (holder.isPresent()) {

@@ -11,10 +11,10 @@ import java.time.Duration;
 /// System.exit(Application.of(node, tree).run());
 /// ```
 ///
-/// SIGTERM, SIGINT and SIGHUP stop the tree, as do [#stop(Node)] and `System.exit` from outside the tree. The
-/// child that was started last stops first. Each child has its own shutdown timeout, and the whole shutdown has a
-/// deadline. Processes that still run at the deadline are killed and named in the log. A second signal kills them
-/// at once.
+/// SIGTERM, SIGINT and SIGHUP stop the tree, as do [#stop(Node)] and `System.exit` from outside the tree. The node
+/// first hands all its workers and singletons over, in at most four fifths of the deadline. Then the child that was
+/// started last stops first, each within its own shutdown timeout. Processes that still run at the deadline are
+/// killed and named in the log. A second signal kills them at once.
 ///
 /// A graceful shutdown after a signal ends the program with exit code 0, as in OTP. The JVM's own codes, 143 and
 /// 130, count as failures for systemd, Kubernetes and `make`. To set the code, Pando halts the JVM when [#run] has
@@ -25,7 +25,7 @@ import java.time.Duration;
 ///
 /// @param deadline how long the stop may take as a whole; keep it below what the process manager grants
 ///     (Kubernetes 30 s, systemd 90 s, `docker stop` 10 s)
-/// @param beforeStop runs before the tree is stopped, for at most half of the deadline, like OTP's `prep_stop`
+/// @param beforeStop runs before the workers move, for at most half of the deadline, like OTP's `prep_stop`
 /// @param afterStop runs when the tree has ended for any reason, in the time left until the deadline, like OTP's
 ///     `stop`. Unlike in OTP, it also runs if the tree did not start. It never runs after the deadline
 public record Application(
@@ -45,7 +45,8 @@ public record Application(
     /// those that were left.
     public static final int CUT_SHORT = 4;
 
-    /// The default deadline: a little less than the default grace period of Kubernetes.
+    /// The default deadline: a little less than the default grace period of Kubernetes. It grows to five fourths
+    /// of a `SupervisorOptions.drain` above 20 seconds.
     public static final Duration DEADLINE = Duration.ofSeconds(25);
 
     public Application {
@@ -79,10 +80,14 @@ public record Application(
         return new Application(node, tree, deadline, beforeStop, afterStop);
     }
 
+    /// The deadline, which grows with the drain times of the node's supervisors if it is the default.
+    Duration effectiveDeadline() {
+        return deadline.equals(DEADLINE) ? node.lifecycle().drain().deadline(DEADLINE) : deadline;
+    }
+
     /// Starts the tree, and waits until it has ended and the node is closed.
     ///
-    /// An interrupt of the calling thread requests a shutdown. Closing the node from another thread does so too,
-    /// but skips `beforeStop` and `afterStop`, because a closed node starts no process.
+    /// An interrupt of the calling thread requests a shutdown. Closing the node from another thread does so too.
     ///
     /// @return the exit code
     /// @throws IllegalStateException when an application runs on the node already, or the node is closed

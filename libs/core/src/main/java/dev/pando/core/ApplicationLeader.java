@@ -44,6 +44,7 @@ final class ApplicationLeader {
             switch (Self.receive(Object.class)) {
                 case Initialized _ -> {
                     started = true;
+                    node.lifecycle().drain().checkDeadline(application.effectiveDeadline());
                     log.info("{} has started", node);
                 }
                 case Exit(Pid from, ExitReason reason)
@@ -64,14 +65,15 @@ final class ApplicationLeader {
     }
 
     private ApplicationOutcome stop(Pid top, boolean started) {
-        long deadline = node.deadline(application.deadline());
+        Duration time = application.effectiveDeadline();
+        long deadline = node.deadline(time);
         log.info("{} stops", node);
         if (!started) {
             // A supervisor handles no other message while it starts its children.
             Optional<Signal> outcome = Self.receive(
                     Signal.class, signal -> signal instanceof Initialized || isExitOf(top, signal), left(deadline));
             if (outcome.isEmpty()) {
-                return kill();
+                return kill(time);
             }
             if (outcome.get() instanceof Exit(Pid _, ExitReason reason)) {
                 phase("afterStop", application.afterStop(), left(deadline));
@@ -79,9 +81,10 @@ final class ApplicationLeader {
             }
         }
         phase("beforeStop", application.beforeStop(), left(deadline).dividedBy(2));
+        var _ = node.lifecycle().drain().run(time, time.minus(left(deadline)));
         Self.exit(top, ExitReason.shutdown());
         boolean inTime = awaitExit(top, left(deadline)) && phase("afterStop", application.afterStop(), left(deadline));
-        return inTime ? new ApplicationOutcome.Stopped() : kill();
+        return inTime ? new ApplicationOutcome.Stopped() : kill(time);
     }
 
     /// Runs user code in a process of its own. Returns `false` if that process took too long and was killed.
@@ -113,11 +116,10 @@ final class ApplicationLeader {
         return Duration.ofNanos(deadlineNanos - node.host().clock().nanos());
     }
 
-    private ApplicationOutcome kill() {
+    private ApplicationOutcome kill(Duration time) {
         List<LocalProcess> left = descendants(node, Self.pid());
         left.forEach(LocalProcess::kill);
-        return new ApplicationOutcome.CutShort(
-                "not stopped within " + LogText.time(application.deadline()), names(left));
+        return new ApplicationOutcome.CutShort("not stopped within " + LogText.time(time), names(left));
     }
 
     /// The living descendants of a process, each listed after its parent.

@@ -56,6 +56,7 @@ final class ApplicationRun {
     private ApplicationOutcome runToEnd() {
         Pid leader = node.start((ProcessBody) this::lead, ApplicationLeader.NAME);
         Optional<Shutdown.Hook> hook = shutdown.hook(() -> shutDown(leader));
+        node.lifecycle().drain().disableSignalHook();
         boolean starts = hook.isPresent() && !interrupted;
         node.send(leader, starts ? ApplicationLeader.Order.START : ApplicationLeader.Order.STOP);
         ApplicationOutcome found = ending;
@@ -93,22 +94,21 @@ final class ApplicationRun {
     private void shutDown(Pid leader) {
         boolean signalled = shutdown.signals() > 0;
         hooked = Thread.currentThread();
+        Duration time = application.effectiveDeadline().plus(GRACE);
         node.send(leader, ApplicationLeader.Order.STOP);
-        long deadline = node.deadline(application.deadline().plus(GRACE));
+        long deadline = node.deadline(time);
         while (!over && shutdown.signals() < 2 && node.host().clock().nanos() - deadline < 0) {
             scheduler.parkUntil(node.deadline(SIGNAL_POLL_INTERVAL));
         }
         ApplicationOutcome known = ending;
-        ApplicationOutcome found = over && known != null ? known : cutShort(leader);
+        ApplicationOutcome found = over && known != null ? known : cutShort(leader, time);
         if (signalled || shutdown.signals() > 1) {
             shutdown.halt(found.code());
         }
     }
 
-    private ApplicationOutcome cutShort(Pid leader) {
-        String why = shutdown.signals() > 1
-                ? "ended by a second signal"
-                : "not stopped within " + LogText.time(application.deadline().plus(GRACE));
+    private ApplicationOutcome cutShort(Pid leader, Duration time) {
+        String why = shutdown.signals() > 1 ? "ended by a second signal" : "not stopped within " + LogText.time(time);
         ApplicationOutcome found = new ApplicationOutcome.CutShort(
                 why, ApplicationLeader.names(ApplicationLeader.descendants(node, leader)));
         log.error("{}: {}", node, found);

@@ -156,6 +156,10 @@ final class LocalProcess extends ProcessExecution {
         return !initialized || mailbox.takenCount() == 0;
     }
 
+    synchronized boolean isInitialized() {
+        return initialized;
+    }
+
     void trapExits(boolean trap) {
         trapping = trap;
     }

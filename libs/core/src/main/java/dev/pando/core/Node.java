@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.internal.CrashHistory;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessTable;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.ConfirmedCast;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Transport;
@@ -64,6 +65,7 @@ public final class Node implements AutoCloseable {
     private final ProcessRunner runner;
     private final ProcessStarter starter;
     private final ProcessStopper stopper;
+    private final NodeLifecycle lifecycle;
     private final CrashHistory crashes = new CrashHistory();
 
     private Node(NodeName name, Protocols protocols, Resources resources, Host host) {
@@ -81,6 +83,7 @@ public final class Node implements AutoCloseable {
         runner = new ProcessRunner(this, processes);
         starter = new ProcessStarter(this, processes, names);
         stopper = new ProcessStopper(this, distribution);
+        lifecycle = new NodeLifecycle(this);
     }
 
     /// Starts a node without protocols. It can exchange only JDK values with other nodes.
@@ -710,6 +713,10 @@ public final class Node implements AutoCloseable {
         return stopper;
     }
 
+    NodeLifecycle lifecycle() {
+        return lifecycle;
+    }
+
     RemoteStarts remoteStarts() {
         return distribution.starts();
     }
@@ -778,14 +785,17 @@ public final class Node implements AutoCloseable {
         return new Payload(message);
     }
 
-    /// Whether [#close] was called. During the shutdown, the node's own processes can still start plain processes.
-    /// All other starts fail.
+    /// Whether [#close] has drained the node, and stops or has stopped its processes. Until they have stopped, they can
+    /// still start others, except with [#start]. All other starts fail.
     public boolean isClosed() {
         return starter.isClosed();
     }
 
-    /// Stops the processes started by [#start] in reverse order, kills the rest, and cancels all timers. Waits at
-    /// most 30 seconds.
+    /// Shuts the node down gracefully. It first hands all workers and singletons over to other nodes, and delivers the
+    /// casts of its routers. It then stops the processes started by [#start] in reverse order, kills the rest, and
+    /// cancels all timers. Waits at most 30 seconds, or five fourths of a longer `SupervisorOptions.drain`.
+    ///
+    /// A signal hands the workers over too, but stops the processes only under an [Application].
     ///
     /// An interrupt does not abort the shutdown, and the interrupt flag is kept. If the caller is a process that
     /// the shutdown stops, it exits at once and the graceful shutdown continues without it.
@@ -795,6 +805,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void closeNow() {
+        lifecycle.drain().disableSignalHook();
         processes.inOrder().forEach(LocalProcess::kill);
         // A transport may block while it leaves the cluster.
         boolean interrupted = Thread.interrupted();

@@ -389,6 +389,12 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
 
     // ---- any thread
 
+    /// The stack of the process's thread; empty while it has none.
+    final List<StackTraceElement> stack() {
+        Thread running = thread;
+        return running == null ? List.of() : List.of(running.getStackTrace());
+    }
+
     /// Whether the process is a server that waits for its next message.
     final boolean isIdle() {
         return mailbox.isAnnounced(this);

@@ -1,13 +1,81 @@
 package dev.pando.core;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Implements [ProcessAccess].
 final class ProcessInternals extends ProcessAccess {
+
+    @Override
+    public NodeLifecycle lifecycle(Node node) {
+        return node.lifecycle();
+    }
+
+    @Override
+    public void atExit(Runnable action) {
+        if (!requireNonNull(Self.orNull()).hold(action, null, null, action)) {
+            action.run();
+        }
+    }
+
+    @Override
+    public void runAll(Node node, List<ProcessBody> bodies, Duration timeout) {
+        long deadline = node.deadline(timeout);
+        List<Pid> started = bodies.stream()
+                .flatMap(body -> node.starter().launchDelivery(body::run).stream())
+                .toList();
+        for (Pid pid : started) {
+            LocalProcess process = node.here(pid);
+            ReplySlot end = new ReplySlot();
+            if (process != null && process.addEnder(end)) {
+                node.calls().awaitEnd(Self.orNull(), end, deadline);
+            }
+        }
+    }
+
+    @Override
+    public boolean isBelow(Node node, Pid process, Pid ancestor) {
+        return Optional.ofNullable(node.here(process))
+                .flatMap(LocalProcess::parentPid)
+                .filter(parent -> parent.equals(ancestor) || isBelow(node, parent, ancestor))
+                .isPresent();
+    }
+
+    @Override
+    public boolean blocksStartOfTree() {
+        LocalProcess self = Self.orNull();
+        if (self == null) {
+            return false;
+        }
+        List<Pid> waiting = new ArrayList<>(Request.chain(self, self.node.host().clock()));
+        waiting.add(self.pid);
+        self.parentPid().ifPresent(waiting::add);
+        return waiting.stream()
+                .flatMap(pid -> Stream.ofNullable(self.node.here(pid)))
+                .anyMatch(process -> process.behaviour instanceof GenServer
+                        && !process.isInitialized()
+                        && process.parent()
+                                .filter(parent -> parent.behaviour instanceof Supervisor)
+                                .isPresent());
+    }
+
+    @Override
+    public boolean hasCalledSystemExit(Node node) {
+        return node.living().stream()
+                .flatMap(process -> process.stack().stream())
+                .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName())
+                        && frame.getMethodName().equals("exit"));
+    }
 
     @Override
     public void suspend(Node node, Pid server, Ref id, Pid asking, Export when) {

@@ -7,6 +7,7 @@ import dev.pando.core.spi.Tracing;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,7 +22,7 @@ final class ProcessStarter {
     /// How long a start may take.
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
-    /// How long the close of the node may take.
+    /// How long the close of the node may take by default.
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
@@ -33,12 +34,16 @@ final class ProcessStarter {
     /// The processes that the node stops when it closes. Guarded by itself.
     private final Set<Pid> roots = new LinkedHashSet<>();
 
+    /// Guarded by `roots`.
+    private boolean closing;
+
+    /// Set once the node is drained.
     private volatile boolean closed;
 
     /// Set once the top-level processes have stopped and the remaining processes are being killed.
     private volatile boolean stopped;
 
-    /// The body of a process that sends a timer's message.
+    /// The body of a process that a shutdown may need, such as one that sends a timer's message.
     @FunctionalInterface
     interface Delivery extends ProcessBody {}
 
@@ -59,13 +64,14 @@ final class ProcessStarter {
 
     /// Starts a delivery, also during the node's shutdown, because a server may be waiting for it. Does nothing after
     /// the shutdown.
-    void launchDelivery(Delivery delivery) {
+    Optional<Pid> launchDelivery(Delivery delivery) {
         try {
-            launch(Launch.of(delivery));
+            return Optional.of(launch(Launch.of(delivery)));
         } catch (IllegalStateException e) {
             if (!stopped) {
                 throw e;
             }
+            return Optional.empty();
         }
     }
 
@@ -165,7 +171,7 @@ final class ProcessStarter {
 
     /// Creates a process that can be found, linked and sent messages, but does not run yet.
     private LocalProcess make(Launch launch, @Nullable ReplySlot starter) {
-        if (refuses(launch.behaviour())) {
+        if (refuses(launch)) {
             throw new IllegalStateException("node " + node.name() + " is closed");
         }
         int mailboxMax = launch.behaviour().mailboxMax();
@@ -213,7 +219,7 @@ final class ProcessStarter {
             }
             throw e;
         }
-        if (refuses(launch.behaviour())) {
+        if (refuses(launch)) {
             process.kill();
         }
     }
@@ -248,32 +254,30 @@ final class ProcessStarter {
     }
 
     /// Whether a closing node refuses a start. Servers keep handling messages during the shutdown, and their
-    /// handlers may need plain processes and timers.
-    private boolean refuses(Behaviour behaviour) {
+    /// handlers may need other processes and timers.
+    private boolean refuses(Launch launch) {
         if (!closed) {
             return false;
         }
         LocalProcess caller = Self.orNull();
-        boolean isForProcess = behaviour instanceof Delivery || (caller != null && node.isHere(caller.pid));
-        return stopped || !(behaviour instanceof ProcessBody) || !isForProcess;
+        boolean isForProcess = launch.behaviour() instanceof Delivery || (caller != null && node.isHere(caller.pid));
+        return stopped || launch.root() || !isForProcess;
     }
 
-    /// Stops the top-level processes, last started first, and runs `then`. Does nothing when the node is closed
-    /// already.
+    /// Drains the node, stops the top-level processes, last started first, and runs `then`. Does nothing after
+    /// the first call.
     ///
     /// If the caller is a process that this stops, it exits at once and the shutdown continues without it.
     void close(Runnable then) {
-        long deadline = node.deadline(CLOSE_TIMEOUT);
         LocalProcess closer;
         synchronized (roots) {
-            if (closed) {
+            if (closing) {
                 return;
             }
-            List<Pid> started = List.copyOf(roots).reversed();
             // Waiting for other processes is much cheaper in a process than on a platform thread.
-            ProcessBody stopping = () -> stop(started, deadline);
-            closer = make(Launch.of(stopping), null);
-            closed = true;
+            closer = make(Launch.of((ProcessBody) this::drainAndStop), null);
+            closing = true;
+            closed = node.lifecycle().drain().isEmpty();
         }
         ReplySlot end = new ReplySlot();
         closer.addEnder(end);
@@ -298,7 +302,27 @@ final class ProcessStarter {
     }
 
     private void awaitEnd(@Nullable LocalProcess caller, ReplySlot end) {
-        node.calls().awaitEnd(caller, end, node.deadline(CLOSE_TIMEOUT.plusSeconds(1)));
+        node.calls().awaitEnd(caller, end, node.deadline(closeTimeout().plusSeconds(1)));
+        closed = true;
+    }
+
+    private Duration closeTimeout() {
+        return node.lifecycle().drain().deadline(CLOSE_TIMEOUT);
+    }
+
+    private void drainAndStop() {
+        Duration timeout = closeTimeout();
+        long deadline = node.deadline(timeout);
+        // An application drains the node itself, after its `beforeStop`.
+        stop(node.whereis(ApplicationLeader.NAME).stream().toList(), deadline);
+        long stopDeadline =
+                Math.min(deadline, node.deadline(node.lifecycle().drain().run(timeout, Duration.ZERO)));
+        List<Pid> started;
+        synchronized (roots) {
+            started = List.copyOf(roots).reversed();
+            closed = true;
+        }
+        stop(started, stopDeadline);
     }
 
     private void stop(List<Pid> started, long deadline) {

@@ -58,12 +58,16 @@ final class ProcessStopper {
         if (!process.addEnder(slot)) {
             return true;
         }
+        long deadline = node.deadline(timeout);
+        if (process.isRoot() && process.behaviour instanceof Supervisor && timeout.isPositive()) {
+            node.lifecycle().drain().runForTree(process.pid, timeout);
+        }
         if (process.isPlain()) {
             process.exitSignal(process.pid, reason);
         } else {
             process.deliver(new StopRequest(reason));
         }
-        boolean inTime = node.calls().awaitEnd(Self.orNull(), slot, node.deadline(timeout)) != null;
+        boolean inTime = node.calls().awaitEnd(Self.orNull(), slot, deadline) != null;
         if (!inTime) {
             process.kill();
         }

@@ -5,6 +5,7 @@ import dev.pando.core.Supervisor.ChildCount;
 import dev.pando.core.Supervisor.ChildStart;
 import dev.pando.core.Supervisor.ChildStatus;
 import dev.pando.core.internal.LogText;
+import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.core.internal.server.StopRequest;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -58,6 +59,7 @@ final class SupervisorLoop implements Loop {
     @Override
     public void begin() {
         self.trapExits(true);
+        Optional<Join.Hold> hold = self.node.lifecycle().join().start(supervisor);
         try {
             for (ChildSpec spec : supervisor.children()) {
                 Child child = new Child(spec);
@@ -69,6 +71,8 @@ final class SupervisorLoop implements Loop {
         } catch (RuntimeException failure) {
             stop(children);
             throw failure;
+        } finally {
+            hold.ifPresent(Join.Hold::close);
         }
         self.ready();
     }

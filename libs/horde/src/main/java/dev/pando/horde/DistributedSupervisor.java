@@ -27,15 +27,21 @@ import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.core.Via;
+import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.lifecycle.Backlogs;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.core.wire.Feature;
 import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import dev.pando.horde.internal.supervisor.ChildNames;
 import dev.pando.horde.internal.supervisor.Gateways;
+import dev.pando.horde.internal.supervisor.JoinGate;
 import dev.pando.horde.internal.supervisor.Readiness;
 import dev.pando.horde.internal.supervisor.Server;
 import dev.pando.horde.internal.supervisor.StopReasons;
+import dev.pando.horde.internal.supervisor.SupervisorDrain;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Terminated;
@@ -43,9 +49,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /// Runs each child once in the cluster, and fails it over to another node when its own node is lost.
 ///
@@ -104,7 +110,6 @@ import org.slf4j.LoggerFactory;
 /// - A child whose `init` exits with `Normal` at a restart has nothing left to do, and is forgotten.
 public final class DistributedSupervisor implements Supervisable {
 
-    private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
     private static final int PAGE = 1000;
     /// The pause before asking again for a child that has moved. This node learns of the move meanwhile.
     private static final Duration MOVED_RETRY_DELAY = Duration.ofMillis(1);
@@ -125,7 +130,10 @@ public final class DistributedSupervisor implements Supervisable {
     private final Gateways gateways;
     private final Succession succession = new Succession();
     private final Registry children = new Children();
-    private final CastQueues.Active casts = new CastQueues.Active();
+    private final JoinGate gate;
+
+    /// Whether the routers can reach the children. It also identifies their queues.
+    private final BooleanSupplier route;
 
     private DistributedSupervisor(
             Cluster cluster, String name, SupervisorOptions options, Optional<Function<String, ChildSpec>> specOf) {
@@ -137,11 +145,14 @@ public final class DistributedSupervisor implements Supervisable {
         this.listeners = new Listeners(node);
         this.directory = new ChildDirectory(name, listeners, node.host().clock(), new Readiness(cluster, server));
         this.gateways = new Gateways(cluster, name, options.scope().map(label -> scopeOf(cluster, name, label)));
+        this.gate = new JoinGate(cluster, directory);
+        this.route = () -> directory.hasRoute()
+                && (directory.standIns().isEmpty() || !cluster.nodes().isEmpty());
         this.specOf = specOf;
         this.router = specOf.map(function -> Router.byId(
                 this,
                 (id, timeout) -> running(id)
-                        .orElseGet(() -> ensure(server, serializable(function.apply(id)), timeout)
+                        .orElseGet(() -> ensure(serializable(function.apply(id)), timeout)
                                 .pid())));
         node.addProtocols(Protocols.of(SupervisorProtocol.class));
     }
@@ -238,8 +249,9 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// Runs the supervisor on this node. Put it after the cluster in a supervision tree.
     ///
-    /// When it stops, it hands its children on this node over to other nodes, see [SupervisorOptions]. Children
-    /// that no node has taken in time are stopped, and start again elsewhere.
+    /// `node.close()` and a signal hand the children of all supervisors over before any part of the tree stops. A
+    /// supervisor that stops alone hands over its own. Children that no node has taken in time, see
+    /// [SupervisorOptions], are stopped, and start again elsewhere.
     @Override
     public ChildSpec childSpec() {
         return ChildSpec.of(server.value(), behaviour());
@@ -266,7 +278,7 @@ public final class DistributedSupervisor implements Supervisable {
                                 .shutdown(Duration.ofSeconds(30)),
                         ChildSpec.of("drain", new Drain(this))
                                 .shutdown(options.drain()
-                                        .plus(CastQueues.SHUTDOWN_TIMEOUT)
+                                        .plus(Backlogs.TIMEOUT.multipliedBy(2))
                                         .plusSeconds(1)))
                 .intensity(0, Duration.ofSeconds(1));
     }
@@ -302,7 +314,23 @@ public final class DistributedSupervisor implements Supervisable {
                     "supervisor '" + name() + "' makes the specs of its children itself, and its spec of '" + spec.id()
                             + "' is another one: use its router(), or a supervisor without a function");
         }
-        return ensure(server, serializable(spec), timeout);
+        return ensure(serializable(spec), gate.awaitForCall(spec.id(), timeout));
+    }
+
+    /// Processes that stop after this supervisor still reach the children, through another node.
+    private Start ensure(ChildSpec spec, Duration timeout) {
+        List<Pid> standIns = directory.standIns();
+        if (standIns.isEmpty()) {
+            return ensure(server, spec, timeout);
+        }
+        try {
+            return ensure(standIns.getFirst(), spec, timeout);
+        } catch (ExitException e) {
+            if (e.reason() instanceof ExitReason.NoProcess || e.reason() instanceof ExitReason.NoConnection) {
+                directory.dropStandIn(standIns.getFirst());
+            }
+            throw e;
+        }
     }
 
     private Optional<Pid> running(String id) {
@@ -372,13 +400,14 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// Moves a child to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
     /// it is stopped, and started with `init`. It stays on that node until a failover, a drain or a redistribution
-    /// moves it.
+    /// moves it. If the node has just connected, this waits for its supervisor, for at most half of the timeout.
     ///
     /// @return `false` if there is no such child, or if the node does not accept it in time. The child then stays
     ///     where it was.
     /// @throws ExitException if the child's node does not answer in time
     public boolean move(String id, NodeName to, Duration timeout) {
         long deadline = node.host().clock().nanos() + timeout.toNanos();
+        Pause.until(node, () -> !isJoining(to, ownerOf(id), timeout.dividedBy(2)), timeout.dividedBy(2));
         while (true) {
             Duration left = Duration.ofNanos(deadline - node.host().clock().nanos());
             if (left.isNegative()) {
@@ -390,6 +419,26 @@ public final class DistributedSupervisor implements Supervisable {
                 return outcome == SupervisorProtocol.Moved.DONE;
             }
             Retry.pause(node, MOVED_RETRY_DELAY);
+        }
+    }
+
+    /// Whether a node has just connected, and the owner of a child cannot hand it over there yet.
+    private boolean isJoining(NodeName target, NodeName owner, Duration timeout) {
+        boolean isNew = Stream.of(target, owner)
+                .anyMatch(other -> cluster.nodes().contains(other)
+                        && directory.isNew(other, node.host().clock().nanos()));
+        boolean canAsk = node.understands(owner, Feature.HEALTH) && node.understands(target, Feature.HEALTH);
+        if (!isNew || !canAsk || !isInScope(target)) {
+            return false;
+        }
+        try {
+            SupervisorMembers known = node.call(server.on(owner), new SupervisorProtocol.Members(), timeout);
+            return known.active().contains(target)
+                    ? quorum().isPresent() && !statusOf(target, timeout).hasQuorum()
+                    : !known.drained().contains(target);
+        } catch (ExitException _) {
+            // The move itself reports an owner or a target that does not answer.
+            return false;
         }
     }
 
@@ -464,23 +513,6 @@ public final class DistributedSupervisor implements Supervisable {
     /// @throws ExitException if the supervisor does not run on this node, or does not answer in time
     public SupervisorMembers members(Duration timeout) {
         return node.call(server, new SupervisorProtocol.Members(), timeout);
-    }
-
-    private void drain() {
-        if (options.drain().isZero()) {
-            return;
-        }
-        try {
-            node.call(server, new SupervisorProtocol.Leave(true), options.drain());
-        } catch (ExitException e) {
-            if (!(e.reason() instanceof ExitReason.NoProcess)) {
-                log.warn(
-                        "{} stops before it has handed over all children of supervisor '{}': {}",
-                        node,
-                        directory.supervisor(),
-                        e.reason().describe());
-            }
-        }
     }
 
     /// Waits until this node sees more than half of the voters, see [Quorum]. Returns at once if no quorum is
@@ -589,34 +621,49 @@ public final class DistributedSupervisor implements Supervisable {
         return server.value();
     }
 
-    /// The casts that routers still have to deliver to the children.
-    CastQueues.Active casts() {
-        return casts;
+    JoinGate gate() {
+        return gate;
     }
 
-    /// When the node stops, waits for the pending casts of its routers, and then hands the children over.
-    private record Drain(DistributedSupervisor supervisor) implements GenServer<Drain.Nothing, Drain.State> {
+    /// The queues for the casts of a new router.
+    <K> CastQueues<K> newCastQueues() {
+        return new CastQueues<>(node, route);
+    }
+
+    /// Takes part in the node's drain. When it stops, it delivers the casts of the routers, and hands over the rest.
+    private record Drain(DistributedSupervisor supervisor) implements GenServer<Drain.Nothing, SupervisorDrain> {
 
         /// A placeholder for the message type: the drain process handles no messages.
         record Nothing() implements Cast {}
 
-        record State() {}
-
         @Override
-        public State init() {
+        public SupervisorDrain init() {
             Self.trapExits(true);
-            return new State();
+            var drain = new SupervisorDrain(
+                    supervisor.node, supervisor.server, supervisor.directory, supervisor.options.drain());
+            NodeLifecycle lifecycle = NodeLifecycle.of(supervisor.node);
+            // Shards move when the tree stops, because their node first finishes its calls and jobs.
+            if (supervisor.directory.hasWorkers()) {
+                lifecycle.drain().add(drain);
+            }
+            lifecycle.components().register(supervisor.server.value(), supervisor);
+            return drain;
         }
 
         @Override
-        public Step<State> handle(Nothing nothing, State state) {
-            return Step.noReply(state);
+        public Step<SupervisorDrain> handle(Nothing nothing, SupervisorDrain drain) {
+            return Step.noReply(drain);
         }
 
         @Override
-        public void terminate(ExitReason reason, State state) {
-            supervisor.casts.await(supervisor.node);
-            supervisor.drain();
+        public void terminate(ExitReason reason, SupervisorDrain drain) {
+            CastQueues.flushAll(supervisor.node, supervisor.route);
+            boolean hadChildren = drain.runsProcesses();
+            drain.finish();
+            if (hadChildren && !drain.runsProcesses()) {
+                // The children may have cast until they moved.
+                CastQueues.flushAll(supervisor.node, supervisor.route);
+            }
         }
     }
 

@@ -11,12 +11,14 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
+import dev.pando.horde.internal.supervisor.JoinGate;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Sends a request to the process of a key, and starts that process if there is none.
 ///
@@ -42,14 +44,24 @@ import java.util.function.Predicate;
 /// @param <K> the type of the keys
 public final class Router<K> {
 
+    /// Where the requests for a supervisor's workers wait while the node joins.
+    private record Gate<K>(JoinGate join, Function<K, String> idOf) {}
+
     private final Node node;
     /// Makes the function that finds a key's process for each attempt of one request.
     private final Function<K, Function<Duration, Pid>> lookup;
 
+    private final @Nullable Gate<K> gate;
     private final Retry retry;
     private final CastQueues<K> casts;
 
-    private Router(Node node, Function<K, Function<Duration, Pid>> lookup, Retry retry, CastQueues<K> casts) {
+    private Router(
+            Node node,
+            Function<K, Function<Duration, Pid>> lookup,
+            @Nullable Gate<K> gate,
+            Retry retry,
+            CastQueues<K> casts) {
+        this.gate = gate;
         this.casts = casts;
         this.node = node;
         this.lookup = lookup;
@@ -70,8 +82,9 @@ public final class Router<K> {
                 node,
                 key -> within ->
                         supervisor.startOrGet(specOf.apply(key), within).pid(),
+                new Gate<>(supervisor.gate(), specOf.andThen(ChildSpec::id)),
                 Retry.on(node),
-                new CastQueues<>(node, supervisor.casts()));
+                supervisor.newCastQueues());
     }
 
     /// See [DistributedSupervisor#router].
@@ -80,8 +93,9 @@ public final class Router<K> {
         return new Router<>(
                 node,
                 id -> within -> startOrGet.apply(id, within),
+                new Gate<String>(supervisor.gate(), id -> id),
                 Retry.on(node),
-                new CastQueues<>(node, supervisor.casts()));
+                supervisor.newCastQueues());
     }
 
     /// A router to the children of a [scoped][SupervisorOptions#scope(String)] supervisor, in all its scopes.
@@ -108,8 +122,9 @@ public final class Router<K> {
         return new Router<>(
                 node,
                 new ScopedLookup<>(supervisor, scopeOf, specOf)::forRequest,
+                new Gate<>(supervisor.gate(), specOf.andThen(ChildSpec::id)),
                 Retry.on(node),
-                new CastQueues<>(node, supervisor.casts()));
+                supervisor.newCastQueues());
     }
 
     /// A router to processes that your own function starts and finds. One attempt takes at most 5 seconds.
@@ -120,18 +135,19 @@ public final class Router<K> {
         return new Router<>(
                 node,
                 key -> within -> startOrGet.apply(key, within),
+                null,
                 Retry.on(node),
-                new CastQueues<>(node, new CastQueues.Active()));
+                new CastQueues<>(node, () -> true));
     }
 
     /// Sets the timeout of one attempt. After it, the router retries.
     public Router<K> attempt(Duration attempt) {
-        return new Router<>(node, lookup, retry.each(attempt), casts);
+        return new Router<>(node, lookup, gate, retry.each(attempt), casts);
     }
 
     /// Also retries after these reasons. Use it for workers that can fail although the request is valid.
     public Router<K> alsoAfter(Predicate<ExitReason> reasons) {
-        return new Router<>(node, lookup, retry.alsoAfter(reasons), casts);
+        return new Router<>(node, lookup, gate, retry.alsoAfter(reasons), casts);
     }
 
     /// Sends a request to the process of a key, and waits for its answer.
@@ -159,8 +175,14 @@ public final class Router<K> {
 
     private <R> R call(Ref id, AnswerRetention retention, K key, Call<R> request, Duration timeout) {
         Objects.requireNonNull(request, "the request is null");
-        Duration left = casts.flush(key, timeout);
+        Duration left = casts.flush(key, awaitJoin(key, timeout));
         return retry.call(id, retention, lookup.apply(key), request, left);
+    }
+
+    private Duration awaitJoin(K key, Duration timeout) {
+        return gate != null && gate.join().isClosed()
+                ? gate.join().awaitForCall(gate.idOf().apply(key), timeout)
+                : timeout;
     }
 
     /// As [#call], without waiting. Concurrent requests arrive in any order.
@@ -199,9 +221,9 @@ public final class Router<K> {
     /// as a call is. The casts of this router to one key arrive in order, and before its later calls to that key.
     ///
     /// A cast is dropped with a warning if the worker does not accept it, or crashes in it. Casts
-    /// wait in this node's memory, and are lost if it crashes. A graceful shutdown of the node or of the router's
-    /// supervisor waits 4 seconds for them; an error in the log counts the rest. A worker on a node of release 0.2
-    /// gets them at most once.
+    /// wait in this node's memory, and are lost if it crashes. A graceful shutdown delivers them, until its
+    /// deadline or until none has been handled for 4 seconds; an error in the log counts the rest. A worker on a
+    /// node of release 0.2 gets them at most once.
     ///
     /// @throws ExitException with `Overloaded` if 1,000 casts wait for the key, and none is handled in 5 seconds
     /// @throws dev.pando.core.wire.WireException if the message is not serializable, wherever the worker runs
@@ -209,6 +231,15 @@ public final class Router<K> {
         var _ = node.encode(message);
         Ref id = node.newRef();
         Function<Duration, Pid> worker = lookup.apply(key);
-        casts.add(key, message, retry, () -> retry.cast(id, worker, message));
+        if (casts.isFull(key)) {
+            // A queue that waits for the join is not overloaded.
+            var _ = awaitJoin(key, Node.FOREVER);
+        }
+        casts.add(key, message, retry, () -> {
+            if (gate != null && gate.join().isClosed()) {
+                gate.join().awaitForCast(gate.idOf().apply(key));
+            }
+            retry.cast(id, worker, message);
+        });
     }
 }

@@ -1,6 +1,7 @@
 package dev.pando.horde;
 
 import dev.pando.core.BackOff;
+import dev.pando.horde.internal.supervisor.SupervisorDrain;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +24,8 @@ import java.util.function.Consumer;
 /// @param redistribution whether running children move when nodes join or leave
 /// @param handOver how long the move of one child may take once the child is suspended. After that it resumes on
 ///     its old node. When a node stops, `drain` limits this instead.
-/// @param drain how long a stopping node hands over its children before it stops the rest; 0 to hand over none
+/// @param drain how long a stopping node hands over its children before it stops the rest; 0 to hand over none.
+///     The default deadline of the node's shutdown grows with it
 /// @param passivateAfter how long a child may be idle before it is passivated; 0 for never. Each node decides that
 ///     for its own children, so nodes may differ here.
 /// @param scope the label that divides the supervisor, see [#scope(String)]; empty for one that spans the cluster
@@ -139,7 +141,7 @@ public record SupervisorOptions(
                 BackOff.NONE,
                 Redistribution.passive(),
                 Duration.ofSeconds(5),
-                Duration.ofSeconds(20));
+                SupervisorDrain.DEFAULT_TIME);
     }
 
     public SupervisorOptions takeOvers(TakeOvers takeOvers) {

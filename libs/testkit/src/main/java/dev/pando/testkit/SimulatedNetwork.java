@@ -1,5 +1,6 @@
 package dev.pando.testkit;
 
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.spi.Engine;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -471,7 +472,7 @@ final class SimulatedNetwork {
     }
 
     /// One member.
-    private final class Port implements Engine {
+    private final class Port implements Engine, ClusterAccess.Sightings {
 
         private final Id id;
         private final Machine machine;
@@ -619,6 +620,18 @@ final class SimulatedNetwork {
         @Override
         public void seek(InetSocketAddress address) {
             SimulatedNetwork.this.seek(this, address);
+        }
+
+        @Override
+        public ClusterAccess.Sighting sighting(InetSocketAddress address) {
+            return joined.stream()
+                    .filter(port ->
+                            SimulatedNetwork.this.address(port.id.machine()).equals(address))
+                    .map(port -> isHeard(port, this) && isHeard(this, port)
+                            ? ClusterAccess.Sighting.MEMBER
+                            : ClusterAccess.Sighting.NO_ANSWER)
+                    .findFirst()
+                    .orElse(ClusterAccess.Sighting.NO_MEMBER);
         }
 
         @Override

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class GossipDiscovery implements Discovery {
 
     private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-    private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+    static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
     private final DiscoveryStrategy.Seat seat;
     private final GossipSocket socket;

@@ -69,6 +69,7 @@ public final class Topologies implements Supervisable {
     }
 
     /// Start it after the cluster. The start does not wait for any node to be found; see [Cluster#awaitMembers].
+    /// Until each topology has tried its first addresses, for at most 15 seconds, the node starts no new worker.
     /// Once it is stopped, no more connections are made.
     @Override
     public ChildSpec childSpec() {
@@ -77,7 +78,7 @@ public final class Topologies implements Supervisable {
     }
 
     private ChildSpec child(Topology topology) {
-        return ChildSpec.of(topology.name(), new TopologyServer(cluster, topology, listener))
+        return ChildSpec.of(topology.name(), new TopologyServer(this, cluster, topology, listener))
                 .name(server(topology));
     }
 

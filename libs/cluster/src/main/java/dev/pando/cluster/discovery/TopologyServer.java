@@ -13,13 +13,15 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 
 /// The process of one topology. Lookups and connection attempts run in their own processes, so it never blocks.
-record TopologyServer(Cluster cluster, Topology topology, TopologyListener listener)
-        implements GenServer<TopologyServer.Message, TopologyState> {
+record TopologyServer(Topologies all, Cluster cluster, Topology topology, TopologyListener listener)
+        implements GenServer<TopologyServer.Message, TopologyState>, Join.Participant {
 
     sealed interface Message {}
 
@@ -36,6 +38,8 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
     /// Something may be due.
     record Tick() implements Message, Cast {}
 
+    record CheckFirstRound() implements Message, Cast {}
+
     record Answered(long lookup, List<Endpoint> endpoints) implements Message, Cast {}
 
     record NotAnswered(long lookup, String why) implements Message, Cast {}
@@ -45,11 +49,17 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
             implements Message, Cast {}
 
     @Override
+    public boolean discovers() {
+        return true;
+    }
+
+    @Override
     public TopologyState init() {
         Self.trapExits(true);
         TopologyState seeker = new TopologyState(cluster, topology, listener);
         cluster.monitorNodes(Self.pid());
         seeker.start();
+        NodeLifecycle.of(cluster.node()).components().register("topology " + topology.name(), all);
         return seeker;
     }
 
@@ -64,6 +74,7 @@ record TopologyServer(Cluster cluster, Topology topology, TopologyListener liste
             }
             case Look _ -> state.look();
             case Changed _ -> state.lookNow();
+            case CheckFirstRound _ -> state.checkFirstRound();
             case Tick _ -> state.tick();
             case Answered(long lookup, List<Endpoint> endpoints) -> state.answered(lookup, endpoints);
             case NotAnswered(long lookup, String why) -> state.notAnswered(lookup, why);

@@ -39,6 +39,7 @@ final class TopologyState {
     private final TopologyListener listener;
     private final Host host;
     private final DiscoveryStrategy.Seat seat;
+    private final FirstRound firstRound;
 
     private final Map<Pid, Endpoint> connecting = new TreeMap<>();
     /// The counts of the discoveries that were closed before the current one.
@@ -72,6 +73,7 @@ final class TopologyState {
                 host,
                 () -> cluster.node().send(self, new TopologyServer.Changed()));
         this.source = newSource();
+        this.firstRound = new FirstRound(cluster, topology);
     }
 
     private Lookup newSource() {
@@ -90,6 +92,13 @@ final class TopologyState {
     void start() {
         look();
         Self.sendEvery(TICK, new TopologyServer.Tick());
+        checkFirstRound();
+    }
+
+    void checkFirstRound() {
+        if (firstRound.update(targets, answered.isPresent() && !looking && !again)) {
+            Self.sendAfter(FirstRound.POLL_INTERVAL, new TopologyServer.CheckFirstRound());
+        }
     }
 
     void stop() {
@@ -292,6 +301,7 @@ final class TopologyState {
             Self.sleep(topology.connect());
             return new TopologyServer.Tried(endpoint, Optional.empty(), Optional.empty());
         }
+        firstRound.resolved(endpoint, address);
         try {
             return new TopologyServer.Tried(
                     endpoint, Optional.of(address), cluster.connect(address, topology.connect()));

@@ -6,7 +6,10 @@ import dev.pando.core.Exported;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.core.ProcessBody;
 import dev.pando.core.Ref;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +63,23 @@ public abstract class ProcessAccess {
     public static ProcessAccess get() {
         return requireNonNull(instance);
     }
+
+    public abstract NodeLifecycle lifecycle(Node node);
+
+    /// Runs an action when the calling process ends, also if it is killed.
+    public abstract void atExit(Runnable action);
+
+    /// Runs each body in a process, and waits for them. Ignores an interrupt, and does nothing on a closed node.
+    public abstract void runAll(Node node, List<ProcessBody> bodies, Duration timeout);
+
+    /// Whether a local process is a descendant of another one.
+    public abstract boolean isBelow(Node node, Pid process, Pid ancestor);
+
+    /// Whether the `init` of a supervisor's child waits for the caller: as itself, as its task, or through calls.
+    public abstract boolean blocksStartOfTree();
+
+    /// Whether a process is blocked in `System.exit`.
+    public abstract boolean hasCalledSystemExit(Node node);
 
     /// As [dev.pando.core.HandOver#suspend], but the server serializes its state itself. Pass the result through
     /// [#readableBy] before you send it.

@@ -119,7 +119,12 @@ public enum Feature {
     /// The node shows the state of a server to another node, as text.
     ///
     /// @since 0.6
-    REMOTE_STATE;
+    REMOTE_STATE,
+
+    /// The node joins and drains as a whole, and takes a singleton over from a node that drains.
+    ///
+    /// @since 0.7
+    LIFECYCLE;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

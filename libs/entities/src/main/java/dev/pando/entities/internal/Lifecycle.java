@@ -12,6 +12,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.entities.internal.base.Times;
 import java.time.Duration;
 import java.util.Deque;
@@ -47,6 +48,7 @@ public final class Lifecycle {
         this.singletons = new Singletons(runtime.cluster(), runtime.settings().singletons(), leases);
         this.runtime = runtime;
         this.node = runtime.node();
+        NodeLifecycle.of(node).drain().disableSignalHook();
     }
 
     public EntityRuntime runtime() {
@@ -149,10 +151,13 @@ public final class Lifecycle {
             Pid tree = root;
             boolean isRunning = tree != null && node.isAlive(tree);
             runtime.stopClaimingJobs();
+            // The workers move first, because they may call entities until then.
+            Duration left = NodeLifecycle.of(node)
+                    .drain()
+                    .run(Times.TREE_SHUTDOWN.plus(runtime.settings().jobs().shutdownTimeout()));
             runtime.client().close(isRunning ? Times.CALLS_SHUTDOWN : Duration.ZERO);
             if (tree != null && isRunning) {
-                var _ = node.stop(
-                        tree, Times.TREE_SHUTDOWN.plus(runtime.settings().jobs().shutdownTimeout()));
+                var _ = node.stop(tree, left);
             }
         } finally {
             runtime.closeStores();

@@ -10,42 +10,37 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.internal.LogLimiter;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.lifecycle.Backlogs;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The casts of a router that their workers have not confirmed yet: one queue for each key that has any.
 ///
-/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. A
-/// graceful shutdown delivers the remaining casts. The node stops processes in reverse start order, so a queue
-/// stops before the supervision tree. A distributed supervisor also waits for the queues of its routers
-/// ([Active]).
+/// A queue is the mailbox of a process, which delivers one cast after the other and ends when none is left. It
+/// belongs to no tree, so it runs until the node has stopped. A graceful shutdown waits for it as one of the node's
+/// [Backlogs].
 ///
 /// Thread-safe.
 public final class CastQueues<K> {
 
     private static final Logger log = LoggerFactory.getLogger(CastQueues.class);
 
-    /// The capacity of one key's queue: no more casts than a durable server commits in [#SHUTDOWN_TIMEOUT].
+    /// The capacity of one key's queue: no more casts than a durable server commits in [Backlogs#TIMEOUT].
     private static final int LENGTH_MAX = 1_000;
-
-    /// How long a graceful shutdown waits for casts. Together with the default drain timeout, it fits into an
-    /// application's deadline.
-    public static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
 
     /// @param pending casts that are in the mailbox or on their way into it
-    private record Queue(Pid process, int pending) {}
+    private record Queue(Pid process, Progress progress, int pending) {}
 
     private sealed interface Message {}
 
@@ -55,40 +50,54 @@ public final class CastQueues<K> {
 
     private record End() implements Message, Cast {}
 
-    /// The queues of several routers that have casts now.
-    public static final class Active {
+    /// The counts of one queue.
+    private static final class Progress implements Backlogs.Backlog {
+        final BooleanSupplier route;
+        final AtomicLong accepted = new AtomicLong();
+        final AtomicLong completed = new AtomicLong();
 
-        private final Set<Pid> processes = Collections.synchronizedSet(new LinkedHashSet<>());
-
-        /// Waits for the casts that are queued now, for at most [#SHUTDOWN_TIMEOUT].
-        public void await(Node node) {
-            List<Pid> all = List.copyOf(processes);
-            if (!all.isEmpty()) {
-                long deadline = node.host().clock().nanos() + SHUTDOWN_TIMEOUT.toNanos();
-                all.forEach(queue -> await(node, queue, deadline));
-            }
+        Progress(BooleanSupplier route) {
+            this.route = route;
         }
 
-        private static void await(Node node, Pid queue, long deadline) {
-            try {
-                node.call(
-                        queue,
-                        new AwaitEarlierCasts(),
-                        Duration.ofNanos(deadline - node.host().clock().nanos()));
-            } catch (ExitException _) {
-                // The queue has ended, or will log the casts that it drops.
-                Self.checkpoint();
-            }
+        @Override
+        public long accepted() {
+            return accepted.get();
+        }
+
+        @Override
+        public long completed() {
+            return completed.get();
+        }
+
+        @Override
+        public boolean hasRoute() {
+            return route.getAsBoolean();
         }
     }
 
     private final Node node;
-    private final Active active;
+    private final BooleanSupplier route;
     private final Map<K, Queue> queues = new ConcurrentHashMap<>();
 
-    public CastQueues(Node node, Active active) {
+    /// @param route whether the workers can be reached at all
+    public CastQueues(Node node, BooleanSupplier route) {
         this.node = node;
-        this.active = active;
+        this.route = route;
+    }
+
+    /// Waits for the present casts of all routers with this route, for at most [Backlogs#TIMEOUT].
+    public static void flushAll(Node node, BooleanSupplier route) {
+        NodeLifecycle.of(node)
+                .drain()
+                .backlogs()
+                .flush(queue -> queue instanceof Progress progress && progress.route.equals(route), Backlogs.TIMEOUT);
+    }
+
+    /// Whether [#add] may have to wait.
+    public boolean isFull(K key) {
+        Queue queue = queues.get(key);
+        return queue != null && queue.pending() >= LENGTH_MAX;
     }
 
     /// Puts a cast at the end of its key's queue.
@@ -97,11 +106,13 @@ public final class CastQueues<K> {
     /// @param attempt tries for a while to have the cast handled, and throws if it was not
     /// @throws ExitException with `Overloaded` if the queue stays full for 5 seconds
     public void add(K key, Cast cast, Retry retry, Runnable attempt) {
-        Pid process = reserve(key);
+        Queue queue = reserve(key);
+        queue.progress().accepted.incrementAndGet();
         try {
-            node.cast(process, new Deliver(cast, retry, attempt));
+            node.cast(queue.process(), new Deliver(cast, retry, attempt));
         } catch (RuntimeException e) {
-            release(key, process);
+            queue.progress().completed.incrementAndGet();
+            release(key, queue.process());
             throw e;
         }
     }
@@ -129,16 +140,16 @@ public final class CastQueues<K> {
         return node.host().clock().nanos();
     }
 
-    private Pid reserve(K key) {
+    private Queue reserve(K key) {
         Queue queue = queues.computeIfPresent(key, (_, found) -> reserved(found));
         if (queue != null) {
-            return queue.process();
+            return queue;
         }
         // Starting a process blocks, so it must happen outside the map's lock.
-        Queue started = new Queue(node.start(new CastQueue(key)), 1);
-        Pid chosen = queues.merge(key, started, (found, _) -> Objects.requireNonNullElse(reserved(found), started))
-                .process();
-        if (!chosen.equals(started.process())) {
+        var progress = new Progress(route);
+        Queue started = new Queue(node.spawn(node.name(), new CastQueue(key, progress), Node.FOREVER), progress, 1);
+        Queue chosen = queues.merge(key, started, (found, _) -> Objects.requireNonNullElse(reserved(found), started));
+        if (!chosen.process().equals(started.process())) {
             node.cast(started.process(), new End());
         }
         return chosen;
@@ -146,7 +157,7 @@ public final class CastQueues<K> {
 
     /// Counts one more pending cast in the queue. Returns null if the queue's process was killed.
     private @Nullable Queue reserved(Queue queue) {
-        return node.isAlive(queue.process()) ? new Queue(queue.process(), queue.pending() + 1) : null;
+        return node.isAlive(queue.process()) ? new Queue(queue.process(), queue.progress(), queue.pending() + 1) : null;
     }
 
     private void release(K key, Pid process) {
@@ -154,21 +165,21 @@ public final class CastQueues<K> {
             if (!queue.process().equals(process)) {
                 return queue;
             }
-            return queue.pending() == 1 ? null : new Queue(process, queue.pending() - 1);
+            return queue.pending() == 1 ? null : new Queue(process, queue.progress(), queue.pending() - 1);
         });
         if (left == null) {
             node.cast(process, new End());
         }
     }
 
-    /// The process of one queue. Its state counts the casts that it has dropped because its node is closing.
-    private final class CastQueue implements GenServer<Message, Integer> {
-
+    /// The process of one queue.
+    private final class CastQueue implements GenServer<Message, Progress> {
         private final K key;
-        private OptionalLong shutdownDeadline = OptionalLong.empty();
+        private final Progress progress;
 
-        CastQueue(K key) {
+        CastQueue(K key, Progress progress) {
             this.key = key;
+            this.progress = progress;
         }
 
         @Override
@@ -177,64 +188,56 @@ public final class CastQueues<K> {
         }
 
         @Override
-        public Integer init() {
-            active.processes.add(Self.pid());
-            return 0;
+        public Progress init() {
+            Backlogs backlogs = NodeLifecycle.of(node).drain().backlogs();
+            backlogs.add(progress);
+            ProcessAccess.get().atExit(() -> {
+                backlogs.remove(progress);
+                long dropped = progress.accepted() - progress.completed();
+                if (dropped > 0) {
+                    log.error(
+                            "{} has dropped {} casts to '{}', which were not handled before it closed",
+                            node,
+                            dropped,
+                            key);
+                }
+            });
+            return progress;
         }
 
         @Override
-        public Step<Integer> handle(Message message, Integer dropped) {
+        public Step<Progress> handle(Message message, Progress state) {
             return switch (message) {
                 case Deliver deliver -> {
-                    boolean done = dropped == 0 && !isOutOfTime() && deliver(deliver);
+                    deliver(deliver);
+                    progress.completed.incrementAndGet();
                     release(key, Self.pid());
-                    yield Step.noReply(done ? dropped : dropped + 1);
+                    yield Step.noReply(state);
                 }
-                case AwaitEarlierCasts flush -> Step.reply(flush, dropped);
-                case End _ -> Step.stop(ExitReason.normal(), dropped);
+                case AwaitEarlierCasts flush -> Step.reply(flush, state);
+                case End _ -> Step.stop(ExitReason.normal(), state);
             };
         }
 
-        /// Whether the node is closing and the queue has used up its share of the shutdown time.
-        private boolean isOutOfTime() {
-            if (shutdownDeadline.isEmpty() && node.isClosed()) {
-                shutdownDeadline = OptionalLong.of(now() + SHUTDOWN_TIMEOUT.toNanos());
-            }
-            return shutdownDeadline.isPresent() && now() - shutdownDeadline.getAsLong() >= 0;
-        }
-
-        /// Delivers one cast. Returns `false` if the node is closing and the worker is unavailable.
-        private boolean deliver(Deliver deliver) {
+        private void deliver(Deliver deliver) {
             String type = deliver.cast().getClass().getSimpleName();
             var warnings = new LogLimiter(WARNING_INTERVAL);
             warnings.postpone(now());
             while (true) {
                 try {
                     deliver.attempt().run();
-                    return true;
+                    return;
                 } catch (RuntimeException e) {
                     Self.checkpoint();
                     if (!(e instanceof ExitException exit
                             && deliver.retry().retried().test(exit.reason()))) {
                         log.warn("the cast {} to '{}' has failed, and is dropped: {}", type, key, e.getMessage());
-                        return true;
-                    }
-                    if (node.isClosed()) {
-                        return false;
+                        return;
                     }
                     if (warnings.tryAcquire(now())) {
                         log.warn("casts to '{}' wait behind a {} that is retried: {}", key, type, e.getMessage());
                     }
                 }
-            }
-        }
-
-        @Override
-        public void terminate(ExitReason reason, Integer dropped) {
-            active.processes.remove(Self.pid());
-            if (dropped > 0) {
-                log.error(
-                        "{} has dropped {} casts to '{}', which were not handled before it closed", node, dropped, key);
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.pando.cluster.internal.jgroups;
 
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.spi.Engine;
 import dev.pando.cluster.spi.Firewall;
 import dev.pando.cluster.spi.NodeDirectory;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /// - Object messages run Java deserialization before any authentication.
 /// - The diagnostics handler lets anybody change the stack.
 /// - The socket failure detector listens on all addresses, and blocks the view's thread for a long time.
-public final class JGroupsEngine implements Engine {
+public final class JGroupsEngine implements Engine, ClusterAccess.Sightings {
 
     private static final Logger log = LoggerFactory.getLogger("dev.pando.cluster.JGroupsEngine");
     private static final int BUNDLE_BYTES = 64_000;
@@ -403,6 +404,11 @@ public final class JGroupsEngine implements Engine {
             hosts.setInitialHosts2(known);
         }
         hosts.ask(wanted, merging::sendInfoMessage);
+    }
+
+    @Override
+    public ClusterAccess.Sighting sighting(InetSocketAddress address) {
+        return tcp.sighting(physical(address));
     }
 
     /// The configured hosts are never forgotten.

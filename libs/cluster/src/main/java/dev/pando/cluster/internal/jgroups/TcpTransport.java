@@ -1,11 +1,13 @@
 package dev.pando.cluster.internal.jgroups;
 
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.internal.credentials.TlsFailure;
 import dev.pando.cluster.spi.Firewall;
 import dev.pando.cluster.spi.Refusal;
 import java.io.DataInput;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,6 +74,9 @@ final class TcpTransport extends TCP {
     /// The non-members whose connections the next sweep closes.
     private volatile Set<Address> lastSwept = Set.of();
 
+    /// The discovered addresses that have refused a connection or named another cluster since the last sweep.
+    private final Set<Address> withoutMember = ConcurrentHashMap.newKeySet();
+
     /// @param isDiscovered whether this node is looking for a member at an address
     TcpTransport(
             RefusalListener reporter,
@@ -130,6 +135,32 @@ final class TcpTransport extends TCP {
     boolean isConnected(Address member) {
         PhysicalAddress address = getPhysicalAddressFromCache(member);
         return address != null && srv.connectionEstablishedTo(address);
+    }
+
+    @Override
+    public void send(Address destination, byte[] data, int offset, int length) throws Exception {
+        try {
+            super.send(destination, data, offset, length);
+        } catch (ConnectException e) {
+            foundNoMember(destination);
+            throw e;
+        }
+    }
+
+    private void foundNoMember(Address address) {
+        if (isDiscovered.test(address)) {
+            withoutMember.add(address);
+        }
+    }
+
+    /// The cache has the addresses of the members that have answered a discovery request, or sent one.
+    ClusterAccess.Sighting sighting(PhysicalAddress address) {
+        if (srv != null
+                && srv.connectionEstablishedTo(address)
+                && getLogicalAddressCache().getByValue(address) != null) {
+            return ClusterAccess.Sighting.MEMBER;
+        }
+        return withoutMember.contains(address) ? ClusterAccess.Sighting.NO_MEMBER : ClusterAccess.Sighting.NO_ANSWER;
     }
 
     ReachableMembers links() {
@@ -262,6 +293,7 @@ final class TcpTransport extends TCP {
     /// message is empty and gets no answer.
     private void foreign(Address sender, AsciiString name, List<Message> messages) {
         contacts.foreign(sender, name.toString(), cluster_name.toString());
+        foundNoMember(sender);
         boolean asks = messages.stream()
                 .anyMatch(message -> message.getNumHeaders() > (message.getHeader(id) == null ? 0 : 1));
         if (asks && srv.connectionEstablishedTo(sender)) {
@@ -369,6 +401,7 @@ final class TcpTransport extends TCP {
             }
         });
         lastSwept = nonMembers;
+        withoutMember.clear();
         forgetLocks(members);
         if (getBundler() instanceof PeerBundler bundler) {
             bundler.sweep(this.members);

@@ -2,6 +2,7 @@ package dev.pando.cluster.internal.sessions;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.NodeDown.Reason;
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.spi.Engine;
 import dev.pando.core.NodeName;
 import dev.pando.core.spi.Transport.Peer;
@@ -14,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Connects and disconnects nodes on request, and lets the caller wait for the session.
-public final class Connector {
+public final class Connector implements ClusterAccess.Connections {
 
     private static final Logger log = LoggerFactory.getLogger(Cluster.class);
     private static final Duration SEEK_INTERVAL = Duration.ofMillis(200);
@@ -48,6 +49,18 @@ public final class Connector {
 
     public boolean awaitNodes(int others, Duration timeout) {
         return waiters.await(() -> links.sessions().size() >= others, timeout, timeout);
+    }
+
+    @Override
+    public boolean hasOpenHandshakes() {
+        return links.all().stream().anyMatch(PeerLink::isOffering);
+    }
+
+    @Override
+    public ClusterAccess.Sighting sighting(InetSocketAddress address) {
+        return engine.get().orElse(null) instanceof ClusterAccess.Sightings sightings
+                ? sightings.sighting(address)
+                : ClusterAccess.Sighting.NO_ANSWER;
     }
 
     /// Makes the engine seek the node at an address repeatedly, and requests a session with it.

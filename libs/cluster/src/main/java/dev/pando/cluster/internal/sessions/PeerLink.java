@@ -136,6 +136,10 @@ final class PeerLink {
         event(new Handshake.Event.Want(), NONE);
     }
 
+    synchronized boolean isOffering() {
+        return state instanceof Handshake.Offering;
+    }
+
     synchronized boolean isUp() {
         return state instanceof Handshake.Up;
     }

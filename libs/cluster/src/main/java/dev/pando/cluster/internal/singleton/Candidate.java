@@ -47,6 +47,7 @@ final class Candidate {
     private final ChildSpec spec;
     private final Election election;
     private final SingletonPeers peers;
+    private final SingletonDirectory directory;
     private final Availability availability;
 
     private @Nullable Pid campaign;
@@ -58,12 +59,13 @@ final class Candidate {
     private long startedNanos;
     private long notBeforeNanos;
 
-    Candidate(Node node, ChildSpec spec, Election election, SingletonPeers peers, Availability availability) {
+    Candidate(Node node, ChildSpec spec, Election election, SingletonPeers peers, SingletonDirectory directory) {
         this.node = node;
         this.spec = spec;
         this.election = election;
         this.peers = peers;
-        this.availability = availability;
+        this.directory = directory;
+        this.availability = directory.availability();
     }
 
     SingletonPeers peers() {
@@ -113,13 +115,18 @@ final class Candidate {
         if (campaign != null || worker != null || node.isClosed()) {
             return;
         }
-        if (notBeforeNanos - now() <= 0
-                && (election.isExclusive() || (peers.latest().isEmpty() && peers.isFirst()))) {
+        if (notBeforeNanos - now() <= 0 && !peers.hasSuccessor() && (election.isExclusive() || isVacant())) {
             Pid server = Self.pid();
             campaign = Self.spawnLink(() -> election.tryAcquire().ifPresent(term -> serve(term, server)));
         } else {
             scheduleNext();
         }
+    }
+
+    /// Whether this node should start a singleton that no election protects. A copy that it started too early would
+    /// replace the running one.
+    private boolean isVacant() {
+        return peers.latest().isEmpty() && peers.isFirst() && !directory.awaitsJoin() && peers.knowsAllHolders();
     }
 
     /// Runs in the campaign.
@@ -142,6 +149,10 @@ final class Candidate {
     // ---- the worker
 
     void elected(Election.Term term) {
+        if (campaign == null) {
+            // A drain has ended that campaign.
+            return;
+        }
         startedNanos = now();
         ChildSpec claiming = spec.via(new Claim(term, Self.pid()).via(spec.id()));
         try {
@@ -157,6 +168,9 @@ final class Candidate {
     }
 
     void claimed(Holder holder) {
+        if (!holder.pid().equals(worker)) {
+            return;
+        }
         log.info("singleton '{}' starts on {} with token {}", spec.id(), node, holder.token());
         peers.announce(Optional.of(holder));
         peersChanged();
@@ -203,8 +217,21 @@ final class Candidate {
         return delay;
     }
 
-    /// Stops the worker, and then frees its lease. The campaign renews the lease for as long as the worker needs.
+    void drain() {
+        peers.beginDrain();
+        if (peers.hasSuccessor()) {
+            stepDown();
+            scheduleNext();
+        }
+    }
+
     void stop() {
+        stepDown();
+        peers.stop();
+    }
+
+    /// Stops the worker, and then frees its lease. The campaign renews the lease for as long as the worker needs.
+    private void stepDown() {
         if (worker != null) {
             boolean claimed = peers.local().isPresent()
                     || Self.receive(Claimed.class, Duration.ZERO).isPresent();
@@ -223,7 +250,10 @@ final class Candidate {
                 Self.exit(last, ExitReason.killed());
             }
         }
-        peers.stop();
+        worker = null;
+        campaign = null;
+        yielding = false;
+        peers.withdrawHolder();
     }
 
     private long now() {

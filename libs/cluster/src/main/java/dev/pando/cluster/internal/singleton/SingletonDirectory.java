@@ -6,17 +6,23 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Registration;
 import dev.pando.core.Registry;
+import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import java.time.Duration;
 import java.util.Optional;
 
 /// Where a singleton runs, as this node knows it. Any thread reads it. It is a [Registry] because only a registry
 /// can stand behind a [Dest] that is resolved at each use.
 public final class SingletonDirectory implements Registry {
 
+    private final Join join;
     private final String name;
     private final Availability availability;
     private volatile Optional<Pid> holder = Optional.empty();
+    private volatile boolean isCalled;
 
     public SingletonDirectory(Node node, String name) {
+        this.join = NodeLifecycle.of(node).join();
         this.name = name;
         this.availability = new Availability(node, name);
     }
@@ -27,6 +33,24 @@ public final class SingletonDirectory implements Registry {
 
     public Optional<Pid> holder() {
         return holder;
+    }
+
+    /// Lets a call wait for the node's join. If the call cannot wait that long, the singleton may start earlier.
+    ///
+    /// @return the rest of the timeout
+    public Duration awaitJoin(Duration timeout) {
+        if (!awaitsJoin()) {
+            return timeout;
+        }
+        Duration left = join.awaitForCall(timeout, () -> holder.isPresent() || !awaitsJoin());
+        if (holder.isEmpty()) {
+            isCalled = true;
+        }
+        return left;
+    }
+
+    boolean awaitsJoin() {
+        return !isCalled && join.isDiscovering();
     }
 
     void publish(Optional<Holder> current) {

@@ -11,8 +11,10 @@ import java.util.Optional;
 public sealed interface SingletonMessage {
 
     /// Introduces a server to a peer, and reports each start, completed `init` and end of the singleton on its node.
+    ///
+    /// @param draining whether the node leaves the singleton to others; never from release 0.6 or earlier
     @WireName("dev.pando.cluster.Singleton$Status")
-    record Status(Pid server, Optional<Holder> holder) implements SingletonMessage, Cast {}
+    record Status(Pid server, Optional<Holder> holder, boolean draining) implements SingletonMessage, Cast {}
 
     /// The singleton's process.
     ///
@@ -23,6 +25,9 @@ public sealed interface SingletonMessage {
     /// Answered once the peer has handled the sender's earlier statuses.
     @WireName("dev.pando.cluster.Singleton$Flush")
     record Flush() implements Call<Boolean>, SingletonMessage {}
+
+    /// The node drains. Answered once the singleton has stopped here, or if no other node would take it.
+    record Drain() implements Call<Boolean>, SingletonMessage {}
 
     /// Timer: try to acquire the singleton.
     record Attempt() implements SingletonMessage, Cast {}

@@ -1,5 +1,7 @@
 package dev.pando.cluster.internal.singleton;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Namesakes;
 import dev.pando.cluster.NodeUp;
@@ -10,12 +12,18 @@ import dev.pando.core.Down;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The other candidates of a singleton, and the holders that they and this node report. Confined to the server.
 final class SingletonPeers {
@@ -26,10 +34,18 @@ final class SingletonPeers {
     private final SingletonDirectory directory;
     private final Namesakes<Status> peers;
     private final Map<NodeName, Holder> holders = new TreeMap<>();
+    private final Set<NodeName> draining = new TreeSet<>();
+    private final Cluster cluster;
+    private final Name server;
+
+    /// The connected nodes, each with a monitor of its server until that has reported or turned out to be missing.
+    private final Map<NodeName, Optional<Ref>> probes = new TreeMap<>();
 
     SingletonPeers(Cluster cluster, Name server, SingletonDirectory directory) {
         this.node = cluster.node();
         this.directory = directory;
+        this.cluster = cluster;
+        this.server = server;
         this.peers = new Namesakes<>(cluster, server, this::status);
     }
 
@@ -40,35 +56,76 @@ final class SingletonPeers {
 
     /// Waits until the peers send no more calls here. The node may leave the cluster next, and a call that is still
     /// under way would then fail with `NoConnection`, which its caller cannot safely retry.
-    void stop() {
+    void withdrawHolder() {
         if (local().isPresent()) {
             announce(Optional.empty());
             var _ = Self.multiCall(peers.servers(), new Flush(), FLUSH_TIMEOUT);
         }
-        directory.publish(Optional.empty());
+    }
+
+    /// After a drain, the processes that stop later can still reach the holder on another node.
+    void stop() {
+        directory.publish(latest().filter(_ -> draining.contains(node.name())));
+    }
+
+    void beginDrain() {
+        if (draining.add(node.name())) {
+            announce(local());
+        }
+    }
+
+    /// Whether this node drains, and another one would run the singleton. A peer of release 0.6 may wait for this node
+    /// instead, so the singleton then stays until its server stops.
+    boolean hasSuccessor() {
+        return draining.contains(node.name())
+                && peers.servers().stream().allMatch(peer -> node.understands(peer.node(), Feature.LIFECYCLE))
+                && peers.servers().stream().anyMatch(peer -> !draining.contains(peer.node()));
+    }
+
+    /// Whether each connected node has reported its holder, or runs no candidate. Asks those that have not.
+    boolean knowsAllHolders() {
+        probes.keySet().retainAll(cluster.nodes());
+        List<NodeName> silent = cluster.nodes().stream()
+                .filter(other -> peers.get(other).isEmpty())
+                .toList();
+        silent.forEach(other -> probes.computeIfAbsent(other, _ -> Optional.of(Self.monitor(server.on(other)))));
+        return silent.stream()
+                .noneMatch(other -> requireNonNull(probes.get(other)).isPresent());
     }
 
     void nodeUp(NodeUp up) {
+        probes.remove(up.node());
         peers.nodeUp(up);
     }
 
     void received(Status status) {
         peers.replacedBy(status.server());
         peers.met(status.server(), status);
+        if (status.draining()) {
+            draining.add(status.server().node());
+        } else {
+            draining.remove(status.server().node());
+        }
         status.holder()
                 .ifPresent(holder -> node.hybridClock().observe(holder.token().stamp()));
         set(status.server().node(), status.holder());
     }
 
     void down(Down down) {
-        peers.lost(down).ifPresent(peer -> set(peer.server().node(), Optional.empty()));
+        probes.replaceAll((_, monitor) -> monitor.filter(ref -> !ref.equals(down.ref())));
+        peers.lost(down).map(peer -> peer.server().node()).ifPresent(lost -> {
+            draining.remove(lost);
+            probes.keySet().retainAll(cluster.nodes());
+            probes.put(lost, Optional.empty());
+            set(lost, Optional.empty());
+        });
     }
 
     /// Reports the start or the end of the singleton on this node.
     void announce(Optional<Holder> local) {
         set(node.name(), local);
         Status status = status();
-        peers.servers().forEach(server -> Self.cast(server, status));
+        peers.servers().forEach(peer -> Self.cast(peer, status));
     }
 
     private void set(NodeName on, Optional<Holder> holder) {
@@ -77,7 +134,7 @@ final class SingletonPeers {
     }
 
     private Status status() {
-        return new Status(Self.pid(), local());
+        return new Status(Self.pid(), local(), draining.contains(node.name()));
     }
 
     Optional<Holder> local() {
@@ -89,8 +146,11 @@ final class SingletonPeers {
         return holders.values().stream().max(Comparator.comparing(Holder::token));
     }
 
-    /// Whether this node has the lowest name among the candidates that it reaches.
+    /// Whether this node has the lowest name among the candidates that it reaches. Those that drain come last.
     boolean isFirst() {
-        return peers.servers().stream().allMatch(server -> node.name().compareTo(server.node()) < 0);
+        boolean drains = draining.contains(node.name());
+        return peers.servers().stream()
+                .map(Pid::node)
+                .allMatch(other -> node.name().compareTo(other) < 0 || (!drains && draining.contains(other)));
     }
 }

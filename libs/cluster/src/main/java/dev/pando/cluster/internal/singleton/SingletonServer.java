@@ -26,6 +26,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,6 +41,7 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
     private static final Logger log = LoggerFactory.getLogger(Singleton.class);
     private static final int NAME_LENGTH_MAX = 200;
 
+    private final Singleton singleton;
     private final Cluster cluster;
     private final ChildSpec spec;
     private final Name name;
@@ -47,7 +49,12 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
     private final SingletonDirectory directory;
 
     private SingletonServer(
-            Cluster cluster, ChildSpec spec, Supplier<Election> elections, SingletonDirectory directory) {
+            Singleton singleton,
+            Cluster cluster,
+            ChildSpec spec,
+            Supplier<Election> elections,
+            SingletonDirectory directory) {
+        this.singleton = singleton;
         this.cluster = cluster;
         this.spec = spec;
         this.name = new Name("pando.singleton." + spec.id());
@@ -59,10 +66,14 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
     ///
     /// @param elections called in the server at each of its starts
     public static ChildSpec childSpec(
-            Cluster cluster, ChildSpec spec, Supplier<Election> elections, SingletonDirectory directory) {
+            Singleton singleton,
+            Cluster cluster,
+            ChildSpec spec,
+            Supplier<Election> elections,
+            SingletonDirectory directory) {
         check(spec);
         cluster.node().addProtocols(Protocols.of(Status.class, Flush.class));
-        var server = new SingletonServer(cluster, spec, elections, directory);
+        var server = new SingletonServer(singleton, cluster, spec, elections, directory);
         return ChildSpec.of(server.name.value(), server)
                 .name(server.name)
                 .shutdown(spec.shutdown().plus(Candidate.RELEASE_TIMEOUT.multipliedBy(2)));
@@ -102,8 +113,11 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
                     spec.id());
         }
         var peers = new SingletonPeers(cluster, name, directory);
-        var candidate = new Candidate(cluster.node(), spec, elections.get(), peers, directory.availability());
+        var candidate = new Candidate(cluster.node(), spec, elections.get(), peers, directory);
         candidate.start();
+        NodeLifecycle lifecycle = NodeLifecycle.of(cluster.node());
+        lifecycle.drain().add(new SingletonDrain(cluster.node(), Self.pid(), directory));
+        lifecycle.components().register(name.value(), singleton);
         return candidate;
     }
 
@@ -113,6 +127,10 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
             case Attempt _ -> candidate.attempt();
             case Elected elected -> candidate.elected(elected.term());
             case Claimed claimed -> candidate.claimed(claimed.holder());
+            case SingletonMessage.Drain drain -> {
+                candidate.drain();
+                return Step.reply(drain, true, candidate);
+            }
             case Flush flush -> {
                 return Step.reply(flush, true, candidate);
             }

@@ -3,11 +3,13 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.Listeners;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.core.spi.Clock;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildNotice;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -26,6 +28,11 @@ public final class ChildDirectory {
     /// Children of this node that have been asked to passivate, and have not refused.
     private final Set<Pid> mayEnd = ConcurrentHashMap.newKeySet();
 
+    /// Since when the server has seen each connected node.
+    private final Map<NodeName, Long> connectedNanos = new ConcurrentHashMap<>();
+
+    private volatile List<Pid> standIns = List.of();
+    private volatile boolean stopped;
     private volatile boolean hasWorkers = true;
 
     public ChildDirectory(String supervisor, Listeners listeners, Clock clock, Readiness readiness) {
@@ -53,6 +60,42 @@ public final class ChildDirectory {
 
     public Outages outages() {
         return outages;
+    }
+
+    Map<NodeName, Long> connectedNanos() {
+        return connectedNanos;
+    }
+
+    /// Whether a connected node may still be joining.
+    public boolean isNew(NodeName connected, long nowNanos) {
+        return nowNanos - connectedNanos.getOrDefault(connected, nowNanos) < Join.TIMEOUT.toNanos();
+    }
+
+    /// The servers of other nodes that find children for this node's callers, after a drained server has stopped.
+    public List<Pid> standIns() {
+        return standIns;
+    }
+
+    /// Whether a request can reach a child.
+    public boolean hasRoute() {
+        return !stopped || !standIns.isEmpty();
+    }
+
+    void serverStarts() {
+        clear();
+        standIns = List.of();
+        stopped = false;
+    }
+
+    void serverStops(List<Pid> others) {
+        standIns = others;
+        stopped = true;
+        clear();
+    }
+
+    /// Forgets a stand-in that has stopped too.
+    public synchronized void dropStandIn(Pid server) {
+        standIns = standIns.stream().filter(other -> !other.equals(server)).toList();
     }
 
     private Optional<Entry> get(String id) {
@@ -117,7 +160,8 @@ public final class ChildDirectory {
 
     /// Forgets all children without notifying listeners. Used when the server starts or ends, while the children
     /// keep running.
-    void clear() {
+    private void clear() {
+        connectedNanos.clear();
         entries.clear();
         mayEnd.clear();
         outages.clear();

@@ -64,12 +64,11 @@ final class Failover {
 
     /// Makes this node the owner of a child that has none. The caller must start it.
     ///
-    /// @return `false` if this node may not take the child over, or is closing and could not start it
+    /// @return `false` if this node may not take the child over
     boolean claim(ChildSpec spec) {
         Payload key = new Payload(spec.id());
         Optional<Entry> lost = records.get(key);
-        if (node.isClosed()
-                || !mayClaim(lost)
+        if (!mayClaim(lost)
                 || (lost.isPresent()
                         && !placer.mayTakeOver(spec.id(), lost.get().claim().owner()))) {
             return false;

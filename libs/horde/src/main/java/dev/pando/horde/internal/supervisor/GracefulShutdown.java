@@ -6,6 +6,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.horde.ChildState;
@@ -25,7 +26,18 @@ import org.slf4j.event.Level;
 final class GracefulShutdown {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
-    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
+    static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(1);
+
+    /// The node, or the tree of this supervisor, is about to stop. [Drained] answers it.
+    ///
+    /// @param time how long the sender waits for the answer
+    /// @param isFinal whether the server stops next. Otherwise the node's callers still need children
+    record NodeDrains(Pid sender, Duration time, boolean isFinal) implements Notice {}
+
+    /// No further child can move.
+    ///
+    /// @param released the processes that have moved, and may not have forwarded their messages yet
+    record Drained(List<Pid> released, List<Pid> peers) {}
 
     private final Node node;
     private final String supervisor;
@@ -37,6 +49,11 @@ final class GracefulShutdown {
     private final ConflictLosers losers;
     /// The callers that wait for the drain to finish.
     private final List<From<Integer>> waiting = new ArrayList<>();
+
+    private final List<NodeDrains> drains = new ArrayList<>();
+
+    /// Whether the rest of the node outlives this server for a moment.
+    private boolean hasNodeDrained;
 
     /// Whether the drain began with children whose states are in memory.
     private boolean hadStates;
@@ -65,8 +82,24 @@ final class GracefulShutdown {
     /// @param from receives the number of children that are left at the end
     void begin(From<Integer> from) {
         waiting.add(from);
-        peers.leave();
-        hadStates = records.mine().stream().anyMatch(Entry::isHandoff);
+        begin(false);
+    }
+
+    void begin(NodeDrains drain) {
+        drains.add(drain);
+        hasNodeDrained |= !drain.isFinal();
+        // A node that an operator has drained stays empty.
+        begin(!drain.isFinal() && (!peers.isLeaving() || peers.isLastResort()));
+    }
+
+    /// See [ChildDirectory#standIns].
+    List<Pid> standIns() {
+        return hasNodeDrained ? peers.remaining() : List.of();
+    }
+
+    private void begin(boolean isLastResort) {
+        peers.leave(isLastResort);
+        hadStates |= records.mine().stream().anyMatch(Entry::isHandoff);
         records.mine().stream().filter(Entry::mayLeave).forEach(entry -> moves.want(entry.key(), Optional.empty()));
         moves.advance();
     }
@@ -99,7 +132,7 @@ final class GracefulShutdown {
     ///
     /// @param expectsQuorum whether enough voters are connected, so that suspended children are about to resume
     void answerIfDone(BooleanSupplier expectsQuorum) {
-        if (!waiting.isEmpty() && moves.isIdle() && losers.isIdle() && !merges.isWaiting()) {
+        if ((!waiting.isEmpty() || !drains.isEmpty()) && moves.isIdle() && losers.isIdle() && !merges.isWaiting()) {
             List<Entry> left = records.mine();
             if (left.stream()
                     .noneMatch(entry -> entry.state() == ChildState.STARTING
@@ -108,11 +141,21 @@ final class GracefulShutdown {
                                     && entry.isHandoff()
                                     && expectsQuorum.getAsBoolean()))) {
                 peers.flush();
-                logLeft(left);
+                if (left.isEmpty() || !waiting.isEmpty() || drains.stream().anyMatch(NodeDrains::isFinal)) {
+                    logLeft(left);
+                }
+                answerDrains();
                 waiting.forEach(from -> from.reply(left.size()));
                 waiting.clear();
             }
         }
+    }
+
+    private void answerDrains() {
+        boolean confirms = drains.stream().anyMatch(drain -> !drain.isFinal());
+        var drained = new Drained(confirms ? moves.takeReleased() : List.of(), peers.servers());
+        drains.forEach(drain -> Self.send(drain.sender(), drained));
+        drains.clear();
     }
 
     /// When the whole cluster stops, the last nodes have nobody to hand their children and records to.
@@ -134,6 +177,7 @@ final class GracefulShutdown {
                                     ? ". Their states in memory are lost when it stops"
                                     : "");
         } else if (hadStates) {
+            hadStates = false;
             log.info("{} has handed over all its children of supervisor '{}'", node, supervisor);
         }
     }

@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The supervisor's servers on the other nodes of its scope. Each is sent all records first, and then batches of
@@ -68,6 +69,9 @@ final class Peers {
 
     private final long awaitedUntilNanos;
     private final Set<Pid> left = new HashSet<>();
+
+    /// The draining servers, this one included, whose nodes still finish their requests.
+    private final Set<Pid> lastResorts = new HashSet<>();
     /// The servers that were draining when they were last seen, and when they were lost.
     private final Map<Owner, Long> shutDown = new LinkedHashMap<>();
     /// The nodes whose servers this one has met within the [#JOIN_TIME].
@@ -140,31 +144,57 @@ final class Peers {
     }
 
     /// Notifies the peers that this node is draining and accepts no more children.
-    void leave() {
+    void leave(boolean isLastResort) {
+        setLastResort(Self.pid(), isLastResort);
         leaving = true;
         labels.departed(node.name());
         able.clear();
-        servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Leaving(Self.pid()))));
+        servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Leaving(Self.pid(), isLastResort))));
     }
 
     /// Notes that a peer is draining and accepts no more children.
-    void leaves(Pid server) {
+    void leaves(Pid server, boolean isLastResort) {
         if (knows(server)) {
+            setLastResort(server, isLastResort);
             left.add(server);
             labels.departed(server.node());
             able.clear();
         }
     }
 
+    private void setLastResort(Pid server, boolean is) {
+        if (is) {
+            lastResorts.add(server);
+        } else {
+            lastResorts.remove(server);
+        }
+    }
+
+    boolean isLastResort() {
+        return lastResorts.contains(Self.pid());
+    }
+
+    /// As [#with], for the draining nodes that start a child if no other node does.
+    List<NodeName> lastResorts(List<String> resources) {
+        return find(resources, lastResorts::contains);
+    }
+
+    /// The servers that keep running when this one stops, as far as it knows.
+    List<Pid> remaining() {
+        return servers().stream().filter(server -> !left.contains(server)).toList();
+    }
+
     /// Notifies the peers that this node takes children again.
     void undrain() {
         leaving = false;
+        lastResorts.remove(Self.pid());
         able.clear();
         servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Undrained(Self.pid()))));
     }
 
     void undrained(Pid server) {
         left.remove(server);
+        lastResorts.remove(server);
         able.clear();
     }
 
@@ -284,6 +314,7 @@ final class Peers {
             labels.departed(lost.server().node());
         }
         labels.forget(lost.server());
+        lastResorts.remove(lost.server());
         able.clear();
         return lost.server();
     }
@@ -360,17 +391,19 @@ final class Peers {
     /// The nodes that take children and have all the given resources, this one included, in order of their
     /// names.
     List<NodeName> with(List<String> resources) {
-        return able.computeIfAbsent(resources, this::find);
+        return able.computeIfAbsent(
+                resources,
+                _ -> find(resources, server -> server.equals(Self.pid()) ? !leaving : !left.contains(server)));
     }
 
-    private List<NodeName> find(List<String> resources) {
+    private List<NodeName> find(List<String> resources, Predicate<Pid> takesChildren) {
         List<NodeName> found = new ArrayList<>();
         peerServers.all().forEach(peer -> {
-            if (peer.introduction().resources().containsAll(resources) && !left.contains(peer.server())) {
+            if (peer.introduction().resources().containsAll(resources) && takesChildren.test(peer.server())) {
                 found.add(peer.server().node());
             }
         });
-        if (ours.containsAll(resources) && !leaving) {
+        if (ours.containsAll(resources) && takesChildren.test(Self.pid())) {
             found.add(node.name());
         }
         found.sort(Comparator.naturalOrder());

@@ -58,6 +58,15 @@ final class Placer {
         return place(spec, candidates(spec), peers.labels()::absence);
     }
 
+    /// The node for a child that a caller needs while all suitable nodes shut down.
+    Optional<NodeName> lastResort(ChildSpec spec) {
+        List<Candidate> draining = peers.lastResorts(resources(spec)).stream()
+                .filter(name -> !isHalted(Owner.of(peers.on(name).orElseGet(Self::pid))))
+                .map(this::candidate)
+                .toList();
+        return place(spec, draining, peers.labels()::absence);
+    }
+
     /// The node for a new child that this node cannot run.
     Optional<NodeName> delegate(ChildSpec spec, Pid requester) {
         return place(
@@ -138,13 +147,15 @@ final class Placer {
     }
 
     private List<Candidate> candidates(ChildSpec spec, Predicate<Owner> eligible) {
-        return peers
-                .with(specs.readable(spec).behaviour().resources().stream()
-                        .map(Class::getName)
-                        .toList())
-                .stream()
+        return peers.with(resources(spec)).stream()
                 .filter(name -> eligible.test(Owner.of(peers.on(name).orElseGet(Self::pid))))
                 .map(this::candidate)
+                .toList();
+    }
+
+    private List<String> resources(ChildSpec spec) {
+        return specs.readable(spec).behaviour().resources().stream()
+                .map(Class::getName)
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.NodeDown;
 import dev.pando.cluster.NodeUp;
 import dev.pando.cluster.Succession;
 import dev.pando.core.ChildSpec;
@@ -18,6 +19,7 @@ import dev.pando.core.Registration;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Via;
+import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.horde.SupervisorOptions;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,7 +38,7 @@ public record Server(
         Gateways gateways,
         ChildNames names,
         Succession succession)
-        implements GenServer<SupervisorProtocol, SupervisorState>, HandOver.NameArbiter {
+        implements GenServer<SupervisorProtocol, SupervisorState>, HandOver.NameArbiter, Join.Participant {
 
     @Override
     public Registration taken(Pid child, Via wanted, Pid holder, Supplier<Registration> claim) {
@@ -69,6 +71,10 @@ public record Server(
                 case Exit(Pid pid, ExitReason reason) -> state.ended(pid, reason);
                 case Down down -> state.down(down);
                 case NodeUp up -> state.nodeUp(up);
+                case NodeDown down -> state.arrivals().nodeDown(down.node());
+                case Arrivals.Due _ -> state.arrivals().release();
+                case SupervisorState.IntroductionDue _ -> state.introduce();
+                case GracefulShutdown.NodeDrains drains -> state.nodeDrains(drains);
                 case HandOver.Suspended suspended -> state.suspended(suspended);
                 case Moves.ExportsDue due -> state.moves().exportsDue(due);
                 case MoveSlots.Timeout timeout -> state.moves().timedOut(timeout);
@@ -85,7 +91,6 @@ public record Server(
     @Override
     public void terminate(ExitReason reason, SupervisorState state) {
         succession.step(() -> {
-            directory.clear();
             state.stopAll();
         });
     }

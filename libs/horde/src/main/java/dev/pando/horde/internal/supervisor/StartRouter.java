@@ -118,7 +118,7 @@ final class StartRouter {
     }
 
     private void routeToPlace(ChildSpec spec, Pid requester, int hops) {
-        Optional<NodeName> chosen = placer.place(spec);
+        Optional<NodeName> chosen = placer.place(spec).or(() -> placer.lastResort(spec));
         boolean here = chosen.filter(self::equals).isPresent();
         if (here || (hops >= HOPS_MAX && placer.mayRunHere(spec, false))) {
             startOrDelegate(spec, requester, hops);

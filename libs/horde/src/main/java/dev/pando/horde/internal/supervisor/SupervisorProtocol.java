@@ -74,7 +74,7 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     /// Drains this node. The answer comes when no further child can move, and is the number of children that are
     /// left.
     ///
-    /// @param stopping whether the children that are left are about to be stopped
+    /// @param stopping unused, and kept because the type is released; see [GracefulShutdown.NodeDrains]
     @WireName("dev.pando.horde.SupervisorProtocol$Leave")
     record Leave(boolean stopping) implements SupervisorProtocol, Call<Integer> {}
 

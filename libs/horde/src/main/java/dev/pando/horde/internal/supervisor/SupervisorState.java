@@ -12,11 +12,13 @@ import dev.pando.core.Inheritance;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.Notice;
 import dev.pando.core.Passivation;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
@@ -55,6 +57,12 @@ final class SupervisorState implements Moves.Context {
     /// How long the tombstones of passivated children are kept.
     private static final Duration PASSIVATED_RETENTION = Duration.ofSeconds(5);
 
+    /// How long the server waits for the rest of its tree. It may be a voter, so its peers must not wait longer.
+    private static final Duration TREE_START_TIMEOUT = Duration.ofSeconds(3);
+
+    /// The node's tree has started, or has had its [#TREE_START_TIMEOUT].
+    record IntroductionDue() implements Notice {}
+
     private final Node node;
     private final ChildDirectory directory;
     private final ChildNames names;
@@ -82,6 +90,8 @@ final class SupervisorState implements Moves.Context {
     private final Failover failover;
     private final StartRouter router;
     private final GracefulShutdown shutdown;
+    private final Arrivals arrivals;
+    private boolean isIntroduced;
 
     SupervisorState(
             Cluster cluster,
@@ -108,6 +118,7 @@ final class SupervisorState implements Moves.Context {
                 quorum.isPresent(),
                 SupervisorProtocol.Synced::new);
 
+        this.arrivals = new Arrivals(cluster, server, peers, directory, gateways.scope());
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
         this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), cluster, peers, replica) : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
@@ -164,12 +175,45 @@ final class SupervisorState implements Moves.Context {
 
     void start() {
         Self.trapExits(true);
-        directory.clear();
-        otherScopes.start(peers.start());
-        Self.sendAfter(TICK, new SupervisorProtocol.Tick());
+        directory.serverStarts();
+        if (directory.hasWorkers()) {
+            Pid self = Self.pid();
+            NodeLifecycle.of(node).join().afterTreeStart(() -> node.send(self, new IntroductionDue()));
+            Self.sendAfter(TREE_START_TIMEOUT, new IntroductionDue());
+        } else {
+            introduce();
+        }
+    }
+
+    /// Meets the peers, which then place workers here. That waits for the rest of the tree, since workers may use any
+    /// part of it, unless a caller needs the server earlier.
+    void introduce() {
+        if (!isIntroduced) {
+            isIntroduced = true;
+            otherScopes.start(peers.start());
+            arrivals.refresh();
+            Self.sendAfter(TICK, new SupervisorProtocol.Tick());
+        }
+    }
+
+    Arrivals arrivals() {
+        return arrivals;
+    }
+
+    void nodeDrains(GracefulShutdown.NodeDrains drain) {
+        rebalancer.stop();
+        placer.nodeStops();
+        shutdown.begin(drain);
     }
 
     void handle(SupervisorProtocol message) {
+        if (!isIntroduced && message instanceof SupervisorProtocol.Synced) {
+            // The peer repeats its introduction in answer to that of this server.
+            return;
+        }
+        if (!(message instanceof SupervisorProtocol.CatchUp)) {
+            introduce();
+        }
         switch (message) {
             case SupervisorProtocol.Ensure ensure -> ensure(ensure);
             case SupervisorProtocol.Terminate terminate -> terminate(Self.from(terminate), new Payload(terminate.id()));
@@ -185,9 +229,7 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.AskAgain(String id) -> router.askAgain(id);
             case SupervisorProtocol.Leave leave -> {
                 rebalancer.stop();
-                if (leave.stopping()) {
-                    placer.nodeStops();
-                }
+
                 shutdown.begin(Self.from(leave));
             }
             case SupervisorProtocol.Undrain undrain -> {
@@ -216,8 +258,8 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Merged merged -> merges.confirmed(merged);
             case SupervisorProtocol.Settled(long change) -> rebalancer.settled(change);
             case SupervisorProtocol.Rebalance _ -> rebalancer.step();
-            case SupervisorProtocol.Synced(Sync.Leaving(Pid server)) -> {
-                peers.leaves(server);
+            case SupervisorProtocol.Synced(Sync.Leaving(Pid server, boolean isLastResort)) -> {
+                peers.leaves(server, isLastResort);
                 settleAll();
             }
             case SupervisorProtocol.Synced(Sync.Absences absences) ->
@@ -255,7 +297,16 @@ final class SupervisorState implements Moves.Context {
 
     private void ensure(SupervisorProtocol.Ensure ensure) {
         From<Ensured> from = Self.from(ensure);
-        Optional<Pid> running = records.running(new Payload(ensure.spec().id()));
+        long deadline = node.host().clock().nanos() + ensure.budgetNanos();
+        if (records.get(new Payload(ensure.spec().id())).isPresent()) {
+            ensure(ensure.spec(), from, deadline);
+        } else {
+            arrivals.await(ensure.budgetNanos(), () -> ensure(ensure.spec(), from, deadline));
+        }
+    }
+
+    private void ensure(ChildSpec spec, From<Ensured> from, long deadlineNanos) {
+        Optional<Pid> running = records.running(new Payload(spec.id()));
         Optional<ExitReason> refusal = guard.refusal();
         if (running.isPresent()) {
             from.reply(new Ensured.Runs(running.get(), false));
@@ -264,7 +315,7 @@ final class SupervisorState implements Moves.Context {
         } else {
             // The node may have registered the class of this spec just now.
             peers.announceBuild();
-            router.start(ensure.spec(), from, node.host().clock().nanos() + ensure.budgetNanos());
+            router.start(spec, from, deadlineNanos);
         }
     }
 
@@ -385,6 +436,7 @@ final class SupervisorState implements Moves.Context {
 
     /// Stops all children of this node.
     void stopAll() {
+        directory.serverStops(shutdown.standIns());
         shutdown.stopChildren();
         eventLog.close();
     }
@@ -470,7 +522,8 @@ final class SupervisorState implements Moves.Context {
             return;
         }
         inheritance.ifPresent(state -> children.inherit(entry.key(), state));
-        if (isLeaving()) {
+        if (isLeaving()
+                && !(peers.isLastResort() && elsewhere(entry.spec(), Set.of()).isEmpty())) {
             // Another node starts the child once this node is gone.
             records.change(entry, ChildState.PENDING, Optional.empty());
         } else {
@@ -486,9 +539,11 @@ final class SupervisorState implements Moves.Context {
 
     private void met(Sync.Introduction introduction) {
         peers.lost(introduction).ifPresent(this::lost);
+        arrivals.refresh();
         if (!peers.sharesScope(introduction)) {
             otherScopes.met(introduction);
             directory.readiness().compared(introduction.server().node());
+            arrivals.expectNothingFrom(introduction.server().node());
             settleAll();
             return;
         }
@@ -514,6 +569,7 @@ final class SupervisorState implements Moves.Context {
         if (peers.isInformed()) {
             settleAll();
         }
+        arrivals.expectNothingFrom(told.server().node());
     }
 
     /// Another node has started a child that callers here wait for, or has found it running.
@@ -633,9 +689,13 @@ final class SupervisorState implements Moves.Context {
 
     void nodeUp(NodeUp up) {
         peers.nodeUp(up);
+        arrivals.refresh();
     }
 
     void down(Down down) {
+        if (arrivals.down(down)) {
+            return;
+        }
         otherScopes.down(down);
         peers.lost(down).ifPresent(server -> {
             lost(server);
@@ -688,6 +748,7 @@ final class SupervisorState implements Moves.Context {
     private void tick() {
         Self.sendAfter(TICK, new SupervisorProtocol.Tick());
         pending.expire(node.host().clock().nanos());
+        arrivals.release();
         records.askOverdue();
         deployCheck.evaluate();
         checkQuorum();

@@ -34,8 +34,10 @@ sealed interface Sync {
             implements Sync {}
 
     /// The sender's node is draining and accepts no more children.
+    ///
+    /// @param isLastResort whether it still starts a child for which no other node is left; never from release 0.6
     @WireName("dev.pando.horde.Sync$Leaving")
-    record Leaving(Pid server) implements Sync {}
+    record Leaving(Pid server, boolean isLastResort) implements Sync {}
 
     /// Reverts [Leaving]: the sender takes children again.
     @Requires(Feature.HEALTH)

@@ -31,7 +31,8 @@
 /// - [FencedChildren]: restarts the durable copy that stays, so that it reads its state again
 /// - [ChildNames]: lets a starting child reclaim the names of its earlier process
 /// - [StopReasons]: the exit reasons of a child that continues as another process
-/// - [GracefulShutdown]: empties a node before it stops
+/// - [JoinGate], [Arrivals]: hold first starts back while this node or another one joins
+/// - [SupervisorDrain], [GracefulShutdown]: empty a node before it stops, outside and inside of the server
 /// - [Refusal]: sends another node the reason for a refusal
 ///
 /// Placement:

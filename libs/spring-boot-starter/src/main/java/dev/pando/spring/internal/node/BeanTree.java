@@ -1,22 +1,32 @@
 package dev.pando.spring.internal.node;
 
+import dev.pando.Pando;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.topics.Topics;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
+import dev.pando.core.Node;
 import dev.pando.core.Registry;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.spring.internal.PandoLifecycle;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
@@ -32,6 +42,7 @@ public final class BeanTree implements SmartLifecycle {
     /// The name of the child that runs the topologies of the properties.
     public static final String TOPOLOGIES = "pando.topologies";
 
+    private static final Logger log = LoggerFactory.getLogger(Pando.class);
     private static final String ID = "beans";
 
     private final RootSupervisor root;
@@ -95,7 +106,31 @@ public final class BeanTree implements SmartLifecycle {
                     "Pando starts each Supervisable bean, but " + e.reason().describe(), e);
         }
         running = true;
-        new ClusterJoin(cluster.node(), children.values()).await();
+        if (children.values().stream().anyMatch(Topologies.class::isInstance)) {
+            awaitJoin();
+        }
+    }
+
+    /// Lets runners and listeners begin with a view of the cluster. It does not wait for readiness: an instance without
+    /// a majority, or with a halted build, must start to report that.
+    private void awaitJoin() {
+        Node node = cluster.node();
+        NodeLifecycle lifecycle = NodeLifecycle.of(node);
+        List<DistributedSupervisor> supervisors = lifecycle.components().all(DistributedSupervisor.class);
+        Pause.until(
+                node,
+                () -> !lifecycle.join().isOpen() && supervisors.stream().allMatch(SupervisorAccess::knowsAllWorkers),
+                Join.TIMEOUT);
+        // The first instance of a cluster cannot be told from one that is partitioned, so both start.
+        if (cluster.nodes().isEmpty()
+                && supervisors.stream()
+                        .anyMatch(one ->
+                                SupervisorAccess.hasWorkers(one) && one.quorum().isEmpty())) {
+            log.warn(
+                    "{} has found no other instance, and starts alone. If others run, calls on this one start second"
+                            + " copies of their workers; check the network, cookie, cluster name and TLS",
+                    node);
+        }
     }
 
     private static ChildSpec named(String id, ChildSpec spec) {

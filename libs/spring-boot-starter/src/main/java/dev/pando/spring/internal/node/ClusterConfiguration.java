@@ -29,6 +29,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /// The node without a database. It listens from the creation of its beans on, so constructors can use topics.
 @Configuration(proxyBeanMethods = false)
@@ -51,6 +52,12 @@ public final class ClusterConfiguration {
     @ConditionalOnMissingBean
     Node pandoNode(ClusterSettings settings) {
         return Node.start(settings.nodeName());
+    }
+
+    @Bean
+    @Lazy(false)
+    DrainListener pandoDrainListener(ApplicationContext context, Node node) {
+        return new DrainListener(context, node, Node.class);
     }
 
     @Bean

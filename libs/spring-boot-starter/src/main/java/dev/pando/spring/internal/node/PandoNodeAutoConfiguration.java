@@ -34,6 +34,11 @@ public final class PandoNodeAutoConfiguration {
         return pando.node();
     }
 
+    @Bean
+    DrainListener pandoEntitiesDrainListener(ApplicationContext context, Pando pando) {
+        return new DrainListener(context, pando.node(), Pando.class);
+    }
+
     @Configuration(proxyBeanMethods = false)
     @Conditional(ApplicationStartsNoBeans.class)
     static final class Parts {

@@ -2,6 +2,7 @@ package dev.pando.spring.internal.node;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.topics.Topics;
+import dev.pando.core.Application;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExitException;
@@ -12,6 +13,8 @@ import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.NodeDrain;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.util.function.Consumer;
 
 /// The top of the starter's supervision tree. It gets its children while Spring creates and starts the beans.
@@ -74,6 +77,8 @@ final class RootSupervisor implements AutoCloseable {
     /// Stops a child gracefully, and forgets it.
     void stop(String id) {
         if (node.isAlive(pid)) {
+            NodeDrain drain = NodeLifecycle.of(node).drain();
+            drain.runForTree(pid, drain.deadline(Application.DEADLINE));
             var _ = node.call(pid, new Supervisor.TerminateChild(id), Node.FOREVER);
             var _ = node.call(pid, new Supervisor.DeleteChild(id), Node.FOREVER);
         }

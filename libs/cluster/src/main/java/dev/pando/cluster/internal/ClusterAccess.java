@@ -1,0 +1,49 @@
+package dev.pando.cluster.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.Name;
+import java.net.InetSocketAddress;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Gives discovery and Pando's other modules what [Cluster] keeps out of its public API. That class registers itself
+/// here when it is initialized.
+public final class ClusterAccess {
+
+    /// A process that lives while the tree that has joined the cluster is starting. Other nodes monitor it.
+    public static final Name STARTING = new Name("pando.cluster.starting");
+
+    /// The result of looking for a member at an address, before there is a session.
+    public enum Sighting {
+        NO_ANSWER,
+        /// The port is closed, or belongs to another cluster.
+        NO_MEMBER,
+        MEMBER
+    }
+
+    /// An engine that reports the results of [dev.pando.cluster.spi.Engine#seek].
+    public interface Sightings {
+        Sighting sighting(InetSocketAddress address);
+    }
+
+    /// The progress of a node's connections. No method blocks.
+    public interface Connections extends Sightings {
+
+        /// Whether the engine has a member with which a session is about to begin.
+        boolean hasOpenHandshakes();
+    }
+
+    private static volatile @Nullable Function<Cluster, Connections> connections;
+
+    private ClusterAccess() {}
+
+    public static void register(Function<Cluster, Connections> source) {
+        connections = source;
+    }
+
+    public static Connections connections(Cluster cluster) {
+        return requireNonNull(connections).apply(cluster);
+    }
+}

@@ -1,0 +1,95 @@
+package dev.pando.core.internal.lifecycle;
+
+import dev.pando.core.Node;
+import dev.pando.core.internal.Pause;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// The queues of casts that a node has accepted and not yet delivered. Thread-safe.
+public final class Backlogs {
+
+    /// How long a shutdown waits without any delivery, and how long a process that stops waits for its casts.
+    public static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    /// One queue. Any thread reads it.
+    public interface Backlog {
+
+        /// How many casts have entered the queue.
+        long accepted();
+
+        /// How many casts have left the queue.
+        long completed();
+
+        /// `false` if waiting is pointless, because the way to the receiver has stopped.
+        boolean hasRoute();
+    }
+
+    private static final long NEVER = -1;
+
+    private final Node node;
+
+    /// For each queue, the [Backlog#completed] at which a flush has given up on it. Guarded by `this`.
+    private final Map<Backlog, Long> stalledAt = new LinkedHashMap<>();
+
+    Backlogs(Node node) {
+        this.node = node;
+    }
+
+    public synchronized void add(Backlog queue) {
+        stalledAt.put(queue, NEVER);
+    }
+
+    public synchronized void remove(Backlog queue) {
+        stalledAt.remove(queue);
+    }
+
+    /// Waits for the casts that are queued now, as long as any of them is delivered within the [#TIMEOUT]. A queue that
+    /// has stalled delays no later flush, until it makes progress.
+    public void flush(Predicate<Backlog> wanted, Duration limit) {
+        long begun = node.host().clock().nanos();
+        Map<Backlog, Long> targets = targets(wanted);
+        for (long missing = missing(targets); missing > 0; missing = missing(targets)) {
+            long before = missing;
+            Duration left = limit.minusNanos(node.host().clock().nanos() - begun);
+            Duration wait = left.compareTo(TIMEOUT) < 0 ? left : TIMEOUT;
+            if (!wait.isPositive() || !Pause.until(node, () -> missing(targets) < before, wait)) {
+                if (wait.compareTo(TIMEOUT.dividedBy(2)) > 0) {
+                    markStalled(targets.keySet());
+                }
+                return;
+            }
+        }
+    }
+
+    private synchronized Map<Backlog, Long> targets(Predicate<Backlog> wanted) {
+        Map<Backlog, Long> targets = new LinkedHashMap<>();
+        stalledAt.forEach((queue, completed) -> {
+            if (queue.completed() != completed && wanted.test(queue)) {
+                targets.put(queue, queue.accepted());
+            }
+        });
+        return targets;
+    }
+
+    private synchronized void markStalled(Set<Backlog> queues) {
+        queues.forEach(queue -> stalledAt.replace(queue, queue.completed()));
+    }
+
+    /// Removes the queues that are done, and counts the casts of the others.
+    private static long missing(Map<Backlog, Long> targets) {
+        targets.entrySet()
+                .removeIf(target -> target.getKey().completed() >= target.getValue()
+                        || !target.getKey().hasRoute());
+        return targets.entrySet().stream()
+                .mapToLong(target ->
+                        Math.max(0, target.getValue() - target.getKey().completed()))
+                .sum();
+    }
+
+    synchronized boolean isEmpty() {
+        return stalledAt.isEmpty();
+    }
+}

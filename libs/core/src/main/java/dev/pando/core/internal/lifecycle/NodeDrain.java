@@ -1,0 +1,171 @@
+package dev.pando.core.internal.lifecycle;
+
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.ProcessBody;
+import dev.pando.core.Self;
+import dev.pando.core.internal.LogText;
+import dev.pando.core.internal.ProcessAccess;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BinaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Hands all workers and singletons of a node over at once, and then delivers its casts. Thread-safe.
+///
+/// Each way to end a node calls [#run] before it stops a process. A shutdown may do so several times, also
+/// concurrently, and the runs share one deadline. The time between them belongs to the program, and does not
+/// count.
+public final class NodeDrain {
+
+    private static final Logger log = LoggerFactory.getLogger(Node.class);
+
+    /// Stopping keeps one of so many shares of the deadline.
+    private static final int SHARES = 5;
+
+    /// A process that has something to hand over.
+    public interface Part {
+
+        /// Hands over what it can, and keeps serving the node's callers. Runs in a process of its own.
+        void drain(Duration limit);
+
+        /// The time for a drain, if the user has set one.
+        default Optional<Duration> configuredTime() {
+            return Optional.empty();
+        }
+
+        /// Whether it still runs any of the user's processes.
+        boolean runsProcesses();
+    }
+
+    private final Node node;
+    private final Backlogs backlogs;
+    private final SignalHook hook;
+    private final Map<Pid, Part> parts = new ConcurrentSkipListMap<>();
+    private final AtomicLong spentNanos = new AtomicLong();
+    private volatile boolean begun;
+    private volatile boolean ended;
+
+    NodeDrain(Node node) {
+        this.node = node;
+        this.backlogs = new Backlogs(node);
+        this.hook = new SignalHook(node, this);
+    }
+
+    /// Includes the calling process in each drain, until it ends.
+    public void add(Part part) {
+        Pid process = Self.pid();
+        parts.put(process, part);
+        ProcessAccess.get().atExit(() -> parts.remove(process));
+        hook.install();
+    }
+
+    public Backlogs backlogs() {
+        return backlogs;
+    }
+
+    /// Withdraws the [SignalHook] for good, because the caller ends the node.
+    public void disableSignalHook() {
+        hook.disable();
+    }
+
+    /// Whether the node has nothing to hand over or to deliver.
+    public boolean isEmpty() {
+        return parts.isEmpty() && backlogs.isEmpty();
+    }
+
+    public boolean hasBegun() {
+        return begun;
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    /// A default deadline, extended so that each configured drain time fits.
+    public Duration deadline(Duration byDefault) {
+        return parts.values().stream()
+                .flatMap(part -> part.configuredTime().stream())
+                .map(time -> time.compareTo(Node.FOREVER) < 0 ? time.plus(time.dividedBy(SHARES - 1)) : Node.FOREVER)
+                .reduce(byDefault, BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
+    /// Warns if a deadline that the user has set cuts a configured drain time short.
+    public void checkDeadline(Duration explicit) {
+        Duration needed = deadline(explicit);
+        if (!needed.equals(explicit)) {
+            log.warn(
+                    "{} has a deadline of {}, which leaves its workers {} to move. SupervisorOptions.drain asks for"
+                            + " more: raise Application.deadline to {}, or remove it",
+                    node,
+                    LogText.time(explicit),
+                    LogText.time(drainShare(explicit)),
+                    LogText.time(needed));
+        }
+    }
+
+    /// Drains the node. An interrupt does not end the wait.
+    ///
+    /// @param deadline the time for draining and stopping together
+    /// @param used the part of it that the caller has used already
+    /// @return the time that is left for stopping
+    public Duration run(Duration deadline, Duration used) {
+        begun = true;
+        long start = now() - spentNanos.get();
+        drain(List.copyOf(parts.values()), drainShare(deadline).minus(used).minusNanos(now() - start));
+        ended = true;
+        Duration left = deadline.minus(used).minusNanos(spentNanos.accumulateAndGet(now() - start, Math::max));
+        return Collections.max(List.of(left, deadline.dividedBy(SHARES)));
+    }
+
+    /// As [#run(Duration, Duration)], with a default [#deadline].
+    public Duration run(Duration defaultDeadline) {
+        return run(deadline(defaultDeadline), Duration.ZERO);
+    }
+
+    /// Drains only the parts under a supervisor that is about to stop, unless the whole node has been drained.
+    public void runForTree(Pid supervisor, Duration deadline) {
+        List<Part> below = parts.entrySet().stream()
+                .filter(part -> ProcessAccess.get().isBelow(node, part.getKey(), supervisor))
+                .map(Map.Entry::getValue)
+                .toList();
+        if (!below.isEmpty() && !ended) {
+            drain(below, drainShare(deadline));
+        }
+    }
+
+    List<Part> partsWithProcesses() {
+        return parts.values().stream().filter(Part::runsProcesses).toList();
+    }
+
+    private void drain(List<Part> drained, Duration time) {
+        Duration limit = time.isNegative() ? Duration.ZERO : time;
+        long start = now();
+        ProcessAccess.get()
+                .runAll(
+                        node,
+                        drained.stream()
+                                .<ProcessBody>map(part -> () -> part.drain(limit))
+                                .toList(),
+                        limit);
+        Duration left = limit.minusNanos(now() - start);
+        if (!backlogs.isEmpty()) {
+            ProcessAccess.get().runAll(node, List.of(() -> backlogs.flush(_ -> true, left)), left);
+        }
+    }
+
+    private static Duration drainShare(Duration deadline) {
+        return deadline.minus(deadline.dividedBy(SHARES));
+    }
+
+    private long now() {
+        return node.host().clock().nanos();
+    }
+}

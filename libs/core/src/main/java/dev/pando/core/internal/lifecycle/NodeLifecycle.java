@@ -1,0 +1,60 @@
+package dev.pando.core.internal.lifecycle;
+
+import dev.pando.core.Node;
+import dev.pando.core.internal.ProcessAccess;
+
+/// Lets a node join and leave its cluster as a whole. Thread-safe.
+///
+/// **Problem.** A supervision tree starts and stops its children in one order, but workers, routers and singletons use
+/// each other in every direction.
+///
+/// **Approach.** Two phases surround the tree. The parts start in its order, but create nothing that may already run
+/// elsewhere until the [Join] has ended. They stop in its order, but only after the [NodeDrain].
+///
+/// **Invariant.** While a worker moves away, every process of its node still runs.
+public final class NodeLifecycle {
+
+    public enum Phase {
+        JOINING,
+        SERVING,
+        DRAINING,
+        STOPPING
+    }
+
+    private final Node node;
+    private final Join join;
+    private final NodeDrain drain;
+    private final Components components = new Components();
+
+    public NodeLifecycle(Node node) {
+        this.node = node;
+        this.join = new Join(node);
+        this.drain = new NodeDrain(node);
+    }
+
+    public static NodeLifecycle of(Node node) {
+        return ProcessAccess.get().lifecycle(node);
+    }
+
+    public Phase phase() {
+        if (node.isClosed() || drain.hasEnded()) {
+            return Phase.STOPPING;
+        }
+        if (drain.hasBegun()) {
+            return Phase.DRAINING;
+        }
+        return join.isOpen() ? Phase.JOINING : Phase.SERVING;
+    }
+
+    public Join join() {
+        return join;
+    }
+
+    public NodeDrain drain() {
+        return drain;
+    }
+
+    public Components components() {
+        return components;
+    }
+}

@@ -1,0 +1,11 @@
+/// The phases of a node: joining, serving, draining and stopping. All libraries take part in them.
+///
+/// - [NodeLifecycle] is the entry point, and derives the phase.
+/// - [Join] holds new workers and singletons back until the node has looked for its cluster.
+/// - [NodeDrain] hands everything over at once, before any process stops. [Backlogs] are the casts that it waits for.
+/// - [SignalHook] drains a node whose program does not handle signals.
+/// - [Components] lists what the node runs, for health checks and meters.
+@NullMarked
+package dev.pando.core.internal.lifecycle;
+
+import org.jspecify.annotations.NullMarked;
