@@ -15,7 +15,6 @@ import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
-import dev.pando.core.internal.Pause;
 import dev.pando.core.internal.lifecycle.Backlogs;
 import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.core.internal.lifecycle.NodeDrain;
@@ -73,7 +72,7 @@ record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int 
             Join.Hold hold = join.handshakes();
             Self.spawn(() -> {
                 try (hold) {
-                    Pause.until(Self.node(), () -> !sessions.connector().hasOpenHandshakes(), HANDSHAKES_TIMEOUT);
+                    sessions.connector().awaitHandshakes(HANDSHAKES_TIMEOUT);
                 }
             });
         }

@@ -51,6 +51,10 @@ public final class Connector implements ClusterAccess.Connections {
         return waiters.await(() -> links.sessions().size() >= others, timeout, timeout);
     }
 
+    public void awaitHandshakes(Duration timeout) {
+        waiters.await(() -> !hasOpenHandshakes(), timeout, SEEK_INTERVAL);
+    }
+
     @Override
     public boolean hasOpenHandshakes() {
         return links.all().stream().anyMatch(PeerLink::isOffering);

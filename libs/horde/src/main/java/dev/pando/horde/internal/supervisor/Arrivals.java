@@ -11,6 +11,7 @@ import dev.pando.core.Notice;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.wire.Feature;
 import dev.pando.horde.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,11 +59,15 @@ final class Arrivals {
         this.server = server;
         this.peers = peers;
         this.connectedNanos = directory.connectedNanos();
-        this.isWanted = other -> directory.hasWorkers()
-                && scope.map(own -> cluster.labels(other)
-                                .filter(labels -> own.value().equals(labels.get(own.label())))
-                                .isPresent())
-                        .orElse(true);
+        this.isWanted = other ->
+                directory.hasWorkers() && scope.map(own -> isIn(own, other)).orElse(true);
+    }
+
+    private boolean isIn(Scope scope, NodeName other) {
+        return cluster.node().understands(other, Feature.SCOPES)
+                && cluster.labels(other)
+                        .filter(labels -> scope.value().equals(labels.get(scope.label())))
+                        .isPresent();
     }
 
     /// Notes the nodes that have connected. A caller may see one before its `NodeUp` has arrived here.
