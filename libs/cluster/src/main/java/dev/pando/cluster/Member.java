@@ -127,7 +127,7 @@ record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int 
     @Override
     public void terminate(ExitReason reason, Engine state) {
         NodeDrain drain = NodeLifecycle.of(Self.node()).drain();
-        if (drain.hasBegun() && !sessions.nodes().isEmpty()) {
+        if (reason.isShutdown() && !sessions.nodes().isEmpty()) {
             drain.backlogs().flush(_ -> true, Backlogs.TIMEOUT);
         }
         sessions.leave(state);

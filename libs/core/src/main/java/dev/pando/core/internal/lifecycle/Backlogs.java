@@ -51,13 +51,14 @@ public final class Backlogs {
     public void flush(Predicate<Backlog> wanted, Duration limit) {
         long begun = node.host().clock().nanos();
         Map<Backlog, Long> targets = targets(wanted);
+        Map<Backlog, Long> completedBefore = completed();
         for (long missing = missing(targets); missing > 0; missing = missing(targets)) {
             long before = missing;
             Duration left = limit.minusNanos(node.host().clock().nanos() - begun);
             Duration wait = left.compareTo(TIMEOUT) < 0 ? left : TIMEOUT;
             if (!wait.isPositive() || !Pause.until(node, () -> missing(targets) < before, wait)) {
                 if (wait.compareTo(TIMEOUT.dividedBy(2)) > 0) {
-                    markStalled(targets.keySet());
+                    markStalled(targets.keySet(), completedBefore);
                 }
                 return;
             }
@@ -74,8 +75,17 @@ public final class Backlogs {
         return targets;
     }
 
-    private synchronized void markStalled(Set<Backlog> queues) {
-        queues.forEach(queue -> stalledAt.replace(queue, queue.completed()));
+    private synchronized Map<Backlog, Long> completed() {
+        Map<Backlog, Long> completed = new LinkedHashMap<>();
+        stalledAt.keySet().forEach(queue -> completed.put(queue, queue.completed()));
+        return completed;
+    }
+
+    /// The queues that were not awaited have had the same time, and have stalled unless they have made progress in
+    /// it.
+    private synchronized void markStalled(Set<Backlog> awaited, Map<Backlog, Long> completedBefore) {
+        completedBefore.forEach(stalledAt::replace);
+        awaited.forEach(queue -> stalledAt.replace(queue, queue.completed()));
     }
 
     /// Removes the queues that are done, and counts the casts of the others.

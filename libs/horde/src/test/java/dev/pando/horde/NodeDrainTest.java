@@ -1,0 +1,129 @@
+package dev.pando.horde;
+
+import static dev.pando.horde.CounterNode.DEFAULTS;
+import static dev.pando.horde.CounterNode.TIMEOUT;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.Application;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.horde.CounterNode.Add;
+import dev.pando.horde.CounterNode.Work;
+import dev.pando.testkit.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The order and the deadline of a graceful shutdown. `pando simulate --suite workers` tests whole applications.
+final class NodeDrainTest {
+
+    private final Simulation simulation = Simulation.of(1);
+    private final CounterNode staying = CounterNode.of(simulation, "staying", DEFAULTS);
+
+    @AfterEach
+    void close() {
+        simulation.close();
+    }
+
+    /// Starts a counter on the leaving node, keeps it busy, and then starts the other node.
+    private void occupy(CounterNode leaving, Duration time) {
+        simulation.runFor(ofSeconds(1));
+        leaving.add("ada", 100, TIMEOUT);
+        leaving.node().cast(leaving.first().via("ada"), new Work(time));
+        staying.start();
+        simulation.runFor(ofSeconds(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theDefaultDeadlineGrowsWithTheDrainTime(boolean isApplication) {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS.drain(ofSeconds(200)));
+        leaving.begin(
+                isApplication
+                        ? Application.of(leaving.node(), leaving.tree())::run
+                        : () -> leaving.node().start(leaving.tree()));
+        occupy(leaving, ofSeconds(190));
+
+        leaving.time(leaving.node()::close);
+
+        assertThat(staying.add("ada", 0, TIMEOUT)).isEqualTo(101);
+    }
+
+    @Test
+    void beforeStopComesFirstAndStoppingKeepsAFifthOfTheDeadline() {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        List<Object> events = new ArrayList<>();
+        Supervisor tree = leaving.tree(CounterNode.atStop(() -> {
+            Self.sleep(ofMillis(400));
+            events.add("terminate");
+        }));
+        Application application = Application.of(leaving.node(), tree)
+                .deadline(ofMillis(2_500))
+                .beforeStop(() -> events.add(leaving.first().members(TIMEOUT).drained()));
+        leaving.begin(() -> events.add(application.run()));
+        occupy(leaving, Duration.ofHours(1));
+
+        Application.stop(leaving.node());
+        simulation.runFor(ofSeconds(3));
+
+        assertThat(events).containsExactly(List.of(), "terminate", Application.STOPPED);
+    }
+
+    @Test
+    void theLastNodeKeepsAndStartsWorkersUntilTheirTurn() {
+        List<Integer> answers = new ArrayList<>();
+        staying.start(CounterNode.atStop(() -> List.of("ada", "bob")
+                .forEach(id -> answers.add(staying.first().router().call(id, new Add(1), TIMEOUT)))));
+        staying.add("ada", 100, TIMEOUT);
+
+        assertThat(staying.time(staying.node()::close)).isLessThan(ofMillis(100));
+        assertThat(answers).containsExactly(101, 1);
+    }
+
+    @Test
+    void aBacklogOfCastsIsDeliveredWhileItMakesProgress() {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        leaving.start();
+        occupy(leaving, Duration.ZERO);
+
+        leaving.time(() -> {
+            IntStream.range(0, 150).forEach(_ -> leaving.first().router().cast("ada", new Work(ofMillis(100))));
+            leaving.node().close();
+        });
+
+        assertThat(staying.add("ada", 0, TIMEOUT)).isEqualTo(251);
+    }
+
+    @Test
+    void undeliverableCastsOfSeveralSupervisorsDelayAShutdownOnce() {
+        var alone = CounterNode.of(simulation, "alone", SupervisorOptions.of(Placement.quorum("alone", "b", "c")));
+        alone.start(CounterNode.atStop(() -> List.of(alone.first(), alone.second())
+                .forEach(workers -> workers.router().cast("ada", new Work(Duration.ZERO)))));
+
+        assertThat(alone.time(alone.node()::close)).isLessThan(ofSeconds(5));
+    }
+
+    @Test
+    void aSupervisorThatStopsAloneDrainsNoOther() {
+        var node = CounterNode.of(simulation, "node", DEFAULTS);
+        Pid tree = node.start();
+        occupy(node, Duration.ZERO);
+
+        node.time(() -> node.node()
+                .call(
+                        tree,
+                        new Supervisor.TerminateChild(node.second().childSpec().id())));
+
+        assertThat(node.first().lookup("ada").filter(node.node()::isHere)).isPresent();
+        assertThat(NodeLifecycle.of(node.node()).phase()).isEqualTo(NodeLifecycle.Phase.SERVING);
+    }
+}
