@@ -25,7 +25,7 @@ enum SimulationSuite {
     /// because the worker that had handled it has ended, and all nodes forget the workers.
     PASSIVATION,
     /// Generated servers with `Handoff` through restarts, scaling, drains and pauses: no state is lost, no message is
-    /// handled twice, and no worker stays down.
+    /// handled twice, and no worker stays down. Even seeds generate whole applications, and restart their nodes.
     WORKERS,
     /// Servers whose state survives a crash, while nodes, network and store fail: each request that was answered is
     /// in the state, and none is there twice.
@@ -132,7 +132,13 @@ enum SimulationSuite {
             case GROUPS -> new SimulatedGroups().run(trial);
             case ROUTER -> new SimulatedRouter().run(trial);
             case PASSIVATION -> new SimulatedPassivation().run(trial);
-            case WORKERS -> new SimulatedWorkers(trial).run();
+            case WORKERS -> {
+                if (trial.simulation().seed() % 2 == 0) {
+                    new SimulatedApplications(trial).run();
+                } else {
+                    new SimulatedWorkers(trial).run();
+                }
+            }
             case DURABLE -> new SimulatedDurable().run(trial);
             case CROSSING -> new SimulatedCrossing().run(trial);
             case SINGLETON -> new SimulatedSingletons(trial).run();
