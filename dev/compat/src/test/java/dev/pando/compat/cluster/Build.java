@@ -58,11 +58,21 @@ public enum Build {
             SqlStateStore.class,
             Pando.class,
             Ledger.class),
+    /// Release 0.6, from the jars among the resources.
+    RELEASE_06(
+            "11a05370",
+            Node.class,
+            Cluster.class,
+            HordeRegistry.class,
+            GlobalRegistry.class,
+            SqlStateStore.class,
+            Pando.class,
+            Ledger.class),
     /// What this test was compiled against.
     TODAY("");
 
     /// The release that users upgrade from and roll back to. Older ones run in the thorough tier.
-    public static final Build PREVIOUS = RELEASE_05;
+    public static final Build PREVIOUS = RELEASE_06;
 
     private final String commit;
 

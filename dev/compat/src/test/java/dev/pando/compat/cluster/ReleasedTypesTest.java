@@ -33,11 +33,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// What nodes of this build say to each other, compared with what the releases understand.
 final class ReleasedTypesTest {
 
-    private static final Set<Feature> RELEASED_FEATURES = EnumSet.range(Feature.NEGOTIATION, Feature.JOB_PAUSES);
+    private static final Set<Feature> RELEASED_FEATURES = EnumSet.range(Feature.NEGOTIATION, Feature.REMOTE_STATE);
 
     /// New types that need no feature, since they are only in fields that all releases skip, or in types that
     /// require one. The names include their nested types.
-    private static final List<String> IN_NEW_FIELDS = List.of("dev.pando.horde.internal.supervisor.WorkerBuild");
+    private static final List<String> IN_NEW_FIELDS = List.of();
 
     private final List<WireType> today = today();
 

@@ -9,6 +9,7 @@ import dev.pando.tools.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -24,12 +25,13 @@ final class StoredEntitiesIT {
     private static final String ENTITIES = "src/test/resources/514a3a83/StoredEntities.java.txt";
     private static final String JOBS = "src/test/resources/64e729c3/StoredJobs.java.txt";
     private static final String BUILDS = "src/test/resources/7d67307a/StoredBuilds.java.txt";
+    private static final String DECLARATIONS = "src/test/resources/11a05370/StoredDeclarations.java.txt";
 
     @TempDir
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"64e729c3/entities," + ENTITIES, "7d67307a/builds," + BUILDS})
+    @CsvSource({"64e729c3/entities," + ENTITIES, "11a05370/declarations," + DECLARATIONS})
     @Tag("quick")
     void openWholeOnSqlite(String name, String program) throws Exception {
         Path data = StoredData.copy(name, folder.resolve("data"));
@@ -38,7 +40,7 @@ final class StoredEntitiesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
+    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/jobs," + JOBS, "7d67307a/builds," + BUILDS})
     void olderOnesOpenWholeOnSqlite(String name, String program) throws Exception {
         openWholeOnSqlite(name, program);
     }
@@ -48,7 +50,8 @@ final class StoredEntitiesIT {
         "514a3a83/entities," + ENTITIES,
         "64e729c3/entities," + ENTITIES,
         "64e729c3/jobs," + JOBS,
-        "7d67307a/builds," + BUILDS
+        "7d67307a/builds," + BUILDS,
+        "11a05370/declarations," + DECLARATIONS
     })
     void openWholeOnPostgres(String name, String program) throws Exception {
         String url = StoredData.restore(name + ".postgresql.sql");
@@ -57,14 +60,27 @@ final class StoredEntitiesIT {
                 .contains("right");
     }
 
+    @Test
+    void releasedTypeFilesAcceptTheirTypesAndRefuseALostField() throws Exception {
+        assertThat(run(Build.TODAY, DECLARATIONS, "check-types", "src/test/resources/11a05370"))
+                .contains("right");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {ENTITIES, JOBS, BUILDS})
+    @ValueSource(strings = {ENTITIES, JOBS, BUILDS, DECLARATIONS})
     void aRollbackToThePreviousReleaseLosesNothingThatTodaysBuildHasStored(String program) throws Exception {
         rollBack(Build.PREVIOUS, program);
     }
 
     @ParameterizedTest
-    @CsvSource({"RELEASE_03," + ENTITIES, "RELEASE_04," + ENTITIES, "RELEASE_04," + JOBS})
+    @CsvSource({
+        "RELEASE_03," + ENTITIES,
+        "RELEASE_04," + ENTITIES,
+        "RELEASE_04," + JOBS,
+        "RELEASE_05," + ENTITIES,
+        "RELEASE_05," + JOBS,
+        "RELEASE_05," + BUILDS
+    })
     @Tag("thorough")
     void aRollbackToAnOlderReleaseLosesNothingThatTodaysBuildHasStored(Build release, String program) throws Exception {
         rollBack(release, program);
