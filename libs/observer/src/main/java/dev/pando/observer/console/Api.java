@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Answers the page's questions as JSON. `docs/reference/observability.md` lists them for other programs.
@@ -67,8 +68,13 @@ final class Api {
         try {
             return route(request, path, client);
         } catch (EntitySource.Unavailable e) {
-            throw new Problem(Problem.UNAVAILABLE, String.valueOf(e.getMessage()));
+            String why = String.valueOf(e.getMessage());
+            throw new Problem(Problem.UNAVAILABLE, seesData(client) ? why : Redaction.text(why));
         }
+    }
+
+    private boolean seesData(Tokens.Client<Role> client) {
+        return loopback || client.role() == Role.OPERATE;
     }
 
     private Answer route(Request request, String path, Tokens.Client<Role> client)
@@ -80,10 +86,11 @@ final class Api {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             throw new Problem(Problem.NOT_ALLOWED, "use GET; only /api/actions/NAME takes POST");
         }
+        UnaryOperator<Object> redaction = seesData(client) ? UnaryOperator.identity() : Redaction::apply;
         if (path.equals("live")) {
-            return live(request);
+            return live(request, redaction);
         }
-        return json(
+        return json(redaction.apply(
                 switch (parts[0] + " " + parts.length) {
                     case "session 1" -> session(client);
                     case "history 1" -> history();
@@ -96,7 +103,7 @@ final class Api {
                     case "dead-letters 1" -> entities().deadLetters(request);
                     case "nodes 3", "nodes 4" -> ofNode(request, parts);
                     default -> throw nothing();
-                });
+                }));
     }
 
     private EntityRoutes entities() throws Problem {
@@ -128,10 +135,10 @@ final class Api {
                 parts.emptyViews());
     }
 
-    private Answer live(Request request) throws Problem {
+    private Answer live(Request request, UnaryOperator<Object> redaction) throws Problem {
         String last = request.header("Last-Event-ID").orElse("0");
         try {
-            EventStream stream = new EventStream(node, Long.parseLong(last));
+            EventStream stream = new EventStream(node, Long.parseLong(last), redaction);
             return new Answer(OK, new TreeMap<>(), stream).header("Content-Type", "text/event-stream");
         } catch (NumberFormatException e) {
             throw new Problem(Problem.BAD_REQUEST, "Last-Event-ID: '" + last + "' is no id of an event");
@@ -235,7 +242,7 @@ final class Api {
         } catch (ExitException e) {
             throw new Problem(
                     Problem.UNAVAILABLE,
-                    asked + " does not answer (" + e.reason().describe() + "); does it run a console?");
+                    asked + " does not answer (" + Redaction.text(e.reason().describe()) + "); does it run a console?");
         }
     }
 

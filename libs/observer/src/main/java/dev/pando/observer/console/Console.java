@@ -39,8 +39,8 @@ import java.util.Optional;
 /// client with a valid token has access, and actions need the role [Role#OPERATE]. Without tokens, an address that
 /// other machines can reach is refused.
 ///
-/// The state of a process is shown as its `toString` writes it. A type that holds personal data hides it there, as for
-/// the log.
+/// The state of a process, as its `toString` writes it, and the texts of exceptions need the role [Role#OPERATE]. Only
+/// the console without tokens shows them to a read-only client, which is on this machine.
 public final class Console implements PathHandler, Supervisable {
 
     private static final String FILES = "/dev/pando/observer/console/";

@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Streams all changes to one client as server-sent events, until it disconnects.
 ///
 /// @param after the last event of the [Timeline] that the client knows
-record EventStream(Node node, long after) implements PathHandler.Body {
+/// @param redaction removes what the client must not see
+record EventStream(Node node, long after, UnaryOperator<Object> redaction) implements PathHandler.Body {
 
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(8);
     private static final int PART = 1_000;
@@ -57,7 +59,7 @@ record EventStream(Node node, long after) implements PathHandler.Body {
         }
     }
 
-    private static void write(OutputStream out, String supervisor, @Nullable ChildRows before, ChildRows now)
+    private void write(OutputStream out, String supervisor, @Nullable ChildRows before, ChildRows now)
             throws IOException {
         if (now.equals(before)) {
             return;
@@ -78,9 +80,9 @@ record EventStream(Node node, long after) implements PathHandler.Body {
     }
 
     /// JSON has no line breaks, so one line of data is enough.
-    private static void write(OutputStream out, String name, String id, Object data) throws IOException {
+    private void write(OutputStream out, String name, String id, Object data) throws IOException {
         out.write((id + "event: " + name + "\ndata: ").getBytes(StandardCharsets.US_ASCII));
-        out.write(Json.bytes(data));
+        out.write(Json.bytes(redaction.apply(data)));
         out.write("\n\n".getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -143,7 +143,7 @@ record NodeFacts(Parts parts, HealthChecks checks) {
         }
     }
 
-    private static Optional<String> notReady(List<HealthProblem> problems) {
+    static Optional<String> notReady(List<HealthProblem> problems) {
         return problems.stream()
                 .filter(problem -> problem.severity() == HealthProblem.Severity.CRITICAL)
                 .map(problem -> problem.check().equals(NodeHealth.READY) ? problem.reason() : problem.toString())

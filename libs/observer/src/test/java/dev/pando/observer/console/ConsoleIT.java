@@ -197,7 +197,9 @@ final class ConsoleIT {
                 .isEqualTo(1);
 
         JsonNode details = shop.json(0, processes + "/" + encoded(cart));
-        assertThat(details.path("state").asText()).isEqualTo("State[…, 0]");
+        assertThat(details.path("state").asText()).contains("hidden");
+        assertThat(shop.get(0, processes + "/" + encoded(cart), Shop.ADA).body())
+                .contains("State[…, 0]");
         assertThat(details.path("name").asText()).isEqualTo("c0");
         assertThat(details.path("links")).hasSize(1);
 

@@ -73,6 +73,19 @@ final class EntityApiIT {
     }
 
     @Test
+    void onlyAnOperatorReadsTheTextsOfExceptions() throws Exception {
+        shop.place("1", "", new Order.Discount(SECRET));
+        shop.awaitDeadLetters(1);
+
+        for (String route : List.of(entity("1"), "dead-letters", "application")) {
+            assertThat(shop.get(route, OPERATOR).body()).contains("unknown code");
+            assertThat(shop.get(route, READER).body())
+                    .contains("IllegalArgumentException")
+                    .doesNotContain("unknown code", SECRET);
+        }
+    }
+
+    @Test
     void anIdMayBeAnyTextAndCannotForgeALogLine() throws Exception {
         try (Logs logs = Logs.capture(Level.INFO, Console.class)) {
             for (String id : List.of("a/b", "50%", "a+b&id=c#d", "<script>", "one\nINFO two", "", "🫖")) {
@@ -104,7 +117,7 @@ final class EntityApiIT {
         shop.place("3", "", new Order.Discount("XMAS"));
         shop.awaitDeadLetters(3);
         long other = shop.pando().inspect(new Order("3")).items().getFirst().number();
-        JsonNode groups = shop.json("application", READER).at("/deadLetters/rows");
+        JsonNode groups = shop.json("application", OPERATOR).at("/deadLetters/rows");
         assertThat(groups.findValuesAsText("count")).containsExactly("2", "1");
         JsonNode cause = groups.at("/0/cause");
         shop.repairServices();

@@ -139,7 +139,7 @@ final class EntityObserverIT {
         JsonNode page = json("dead-letters?limit=2");
         assertThat(page.get("more").asBoolean()).isTrue();
         assertThat(page.at("/deadLetters/0/entity").asText()).isEqualTo("Account/b");
-        assertThat(page.at("/deadLetters/0/error").asText()).contains("the account is closed");
+        assertThat(page.at("/deadLetters/0/error").asText()).startsWith("java.lang.IllegalStateException");
         open.set(true);
 
         String first = "{\"number\":" + dead.getFirst().number() + "}";
