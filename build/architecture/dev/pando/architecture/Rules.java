@@ -250,6 +250,11 @@ public final class Rules {
         if (internal.getPackageName().equals("dev.pando.core.internal.lifecycle")) {
             return true;
         }
+        // Readiness depends on whether a running cluster refuses the node.
+        if (internal.getName().equals("dev.pando.cluster.internal.Admission")
+                && user.equals("dev.pando.observer.http")) {
+            return true;
+        }
         // `node.conf` and the properties of Spring Boot have the same options.
         if (internal.getPackageName().matches("dev\\.pando\\.(cluster\\.internal\\.config|kubernetes\\.internal)")
                 && user.matches("dev\\.pando\\.(cli\\.node|kubernetes\\.internal|spring\\.internal.*)")) {

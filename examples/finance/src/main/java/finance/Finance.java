@@ -32,8 +32,7 @@ class Finance {
         Router<String> router = campaigns.router();
 
         var http = HttpEndpoint.of(node, new InetSocketAddress(config.host(), Integer.getInteger("http", 8080)))
-                .check("cluster", ReadinessCheck.joined(topologies))
-                .health(HealthChecks.of(node).supervisor(campaigns).discovery(topologies))
+                .health(HealthChecks.of(node).all())
                 .serve("/donate/", request -> donate(router, request));
         var clustered = Supervisor.of(Strategy.REST_FOR_ONE, cluster, campaigns, topologies);
         var tree = Supervisor.of(Strategy.ONE_FOR_ONE, http, ChildSpec.of("finance", clustered));

@@ -1,5 +1,6 @@
 package dev.pando.cluster;
 
+import dev.pando.cluster.internal.Admission;
 import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.internal.jgroups.JGroupsEngine;
 import dev.pando.cluster.internal.jgroups.JGroupsVersion;
@@ -54,6 +55,7 @@ public final class Cluster implements Supervisable {
 
     private final Node node;
     private final Sessions sessions;
+    private final Admission admission = new Admission(() -> Member.hasEstablishedPeer(this));
     private final Supplier<Engine> engines;
     private final int bindAttempts;
     private final String name;
@@ -381,6 +383,6 @@ public final class Cluster implements Supervisable {
     }
 
     private Member member() {
-        return new Member(this, sessions, engines, bindAttempts);
+        return new Member(this, sessions, admission, () -> admission.watch(engines.get()), bindAttempts);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pando.cluster;
 
+import dev.pando.cluster.internal.Admission;
 import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.cluster.internal.jgroups.PortTakenException;
 import dev.pando.cluster.internal.sessions.Sessions;
@@ -11,6 +12,7 @@ import dev.pando.core.From;
 import dev.pando.core.GenServer;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Self;
@@ -19,8 +21,11 @@ import dev.pando.core.internal.lifecycle.Backlogs;
 import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.core.internal.lifecycle.NodeDrain;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -28,7 +33,7 @@ import java.util.function.Supplier;
 /// are addressed to the node as a whole.
 ///
 /// @param bindAttempts how many engines may try to bind a port; more than 1 if each picks another one
-record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int bindAttempts)
+record Member(Cluster cluster, Sessions sessions, Admission admission, Supplier<Engine> engines, int bindAttempts)
         implements GenServer<Member.Request, Engine>, Join.Participant {
 
     static final Name NAME = new Name("pando.cluster");
@@ -36,16 +41,37 @@ record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int 
     /// The view may list a member that has just crashed.
     private static final Duration HANDSHAKES_TIMEOUT = Duration.ofSeconds(2);
 
-    /// The messages between these processes.
-    static final Protocols PROTOCOLS = Protocols.of(Ping.class, Failed.class);
+    /// Less than a health check may take.
+    private static final Duration ESTABLISHED_TIMEOUT = Duration.ofMillis(500);
 
-    sealed interface Request permits Ping, Job {}
+    /// The messages between these processes.
+    static final Protocols PROTOCOLS = Protocols.of(Ping.class, IsEstablished.class, Failed.class);
+
+    sealed interface Request permits Ping, IsEstablished, Job {}
 
     /// Asks whether the node answers.
     record Ping() implements Call<Boolean>, Request {}
 
+    /// Asks for [Admission#isEstablished].
+    @Requires(Feature.LIFECYCLE)
+    record IsEstablished() implements Call<Boolean>, Request {}
+
     /// The answer for a job that has failed.
     record Failed(ExitReason reason) {}
+
+    static boolean hasEstablishedPeer(Cluster cluster) {
+        Node node = cluster.node();
+        List<NodeName> peers = cluster.nodes();
+        // A peer that has just left understands nothing either.
+        if (peers.stream()
+                .anyMatch(peer -> !node.understands(peer, Feature.LIFECYCLE)
+                        && cluster.nodes().contains(peer))) {
+            return true;
+        }
+        return node.multiCall(peers.stream().map(NAME::on).toList(), new IsEstablished(), ESTABLISHED_TIMEOUT)
+                .replies()
+                .containsValue(true);
+    }
 
     @Override
     public Engine init() {
@@ -54,6 +80,7 @@ record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int 
         announceStart(lifecycle.join());
         Engine engine = join();
         holdForHandshakes(lifecycle.join());
+        lifecycle.components().register("admission", admission);
         lifecycle.components().register(NAME.value(), cluster);
         return engine;
     }
@@ -93,6 +120,7 @@ record Member(Cluster cluster, Sessions sessions, Supplier<Engine> engines, int 
     public Step<Engine> handle(Request message, Engine state) {
         return switch (message) {
             case Ping ping -> Step.reply(ping, true, state);
+            case IsEstablished question -> Step.reply(question, admission.isEstablished(), state);
             case Job<?> job -> {
                 run(Self.node(), job);
                 yield Step.noReply(state);

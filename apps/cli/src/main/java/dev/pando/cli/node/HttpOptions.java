@@ -125,7 +125,7 @@ public final class HttpOptions {
                 .discovery(topologies)
                 .inhibit("cluster", "discovery");
         if (global.isPresent()) {
-            health = health.check("registry " + global.get().name(), new QuorumCheck(cluster, global.get()));
+            health = health.check("registry " + global.get().name(), new QuorumCheck(cluster, global.get())::problem);
         }
         Metrics metrics = Metrics.create().tokens(tokens(file));
         Console console = Console.of(cluster)

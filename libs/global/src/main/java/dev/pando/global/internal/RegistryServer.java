@@ -9,6 +9,7 @@ import dev.pando.core.Name;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.global.internal.RegistryMessage.Decided;
 
@@ -24,6 +25,7 @@ public record RegistryServer(GlobalRegistry registry, RegistryView view)
     public RegistryClient init() {
         Self.trapExits(true);
         view.started();
+        NodeLifecycle.of(Self.node()).components().register("global registry " + registry.name(), registry);
         return RegistryClient.start(registry, view);
     }
 

@@ -2,9 +2,12 @@ package dev.pando.observer.http;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
+import dev.pando.cluster.internal.Admission;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
 import dev.pando.horde.SupervisorMembers;
@@ -48,6 +51,17 @@ final class ClusterChecks {
             }
             throw e;
         }
+    }
+
+    static Optional<String> admission(Node node) {
+        return NodeLifecycle.of(node).components().all(Admission.class).stream()
+                .flatMap(admission -> admission.problem().stream())
+                .findFirst();
+    }
+
+    /// Ends the check of [#admission].
+    static void establish(Node node) {
+        NodeLifecycle.of(node).components().all(Admission.class).forEach(Admission::establish);
     }
 
     static Optional<String> majority(DistributedSupervisor supervisor) {

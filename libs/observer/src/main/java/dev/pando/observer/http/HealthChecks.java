@@ -4,6 +4,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.spi.Shutdown;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.SupervisorAccess;
@@ -21,8 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +34,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```java
 /// HealthChecks health = HealthChecks.of(node)
-///         .check("disk", () -> Files.isWritable(folder) ? Optional.empty() : Optional.of(folder + " is read-only"))
-///         .members(cluster, 3, List.of())
-///         .supervisor(workers);
-/// health.bindTo(metrics);
-/// Console console = Console.of(cluster).supervisor(workers).health(health);
-/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080)).health(health);
+///         .all()
+///         .check("disk", () -> Files.isWritable(folder) ? Optional.empty() : Optional.of(folder + " is read-only"));
+/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080))
+///         .health(health)
+///         .serve("/metrics", Metrics.of(health));
 /// ```
 ///
 /// Checks run when somebody asks, in parallel, and as [ReadinessCheck#problem] describes. The node is ready while no
@@ -47,7 +49,7 @@ public final class HealthChecks implements MeterBinder {
     /// One scrape reads many gauges; they share one run of the checks.
     private static final Duration SCRAPE_CACHE = Duration.ofMillis(250);
 
-    private record Check(Severity severity, ReadinessCheck condition) {}
+    record Check(Severity severity, ReadinessCheck condition) {}
 
     private record Inhibition(String cause, String symptom) {
         boolean hides(HealthProblem problem, List<HealthProblem> all) {
@@ -61,6 +63,7 @@ public final class HealthChecks implements MeterBinder {
     private record Scrape(long nanos, List<HealthProblem> problems) {}
 
     private final Node node;
+    private final NodeChecks automatic;
     private final SortedMap<String, Check> checks;
     private final List<Inhibition> inhibitions;
     private final List<DistributedSupervisor> supervisors;
@@ -70,18 +73,41 @@ public final class HealthChecks implements MeterBinder {
 
     private HealthChecks(
             Node node,
+            NodeChecks automatic,
             SortedMap<String, Check> checks,
             List<Inhibition> inhibitions,
             List<DistributedSupervisor> supervisors) {
         this.node = node;
+        this.automatic = automatic;
         this.checks = checks;
         this.inhibitions = inhibitions;
         this.supervisors = supervisors;
     }
 
-    /// No checks yet: the node is ready until it shuts down.
+    /// Only the safeguards, which every instance has. The node is not ready once it shuts down. A node that runs a
+    /// [DistributedSupervisor] also has the critical checks `NAME.types`, see [#supervisor], and `joining`. That
+    /// one fails until the node has looked for its peers, and while a running cluster refuses its cookie.
+    ///
+    /// A check that you add replaces an automatic one of the same name.
     public static HealthChecks of(Node node) {
-        return new HealthChecks(node, new TreeMap<>(), List.of(), List.of());
+        return new HealthChecks(node, new NodeChecks(node, false), new TreeMap<>(), List.of(), List.of());
+    }
+
+    /// Adds the checks of everything that the node runs, or starts later.
+    ///
+    /// | component | checks |
+    /// |---|---|
+    /// | [DistributedSupervisor] | those of [#supervisor] |
+    /// | [Topologies] | `cluster`, which is [ReadinessCheck#joined], and [#discovery] |
+    /// | `Singleton` | the warning `NAME.running` |
+    /// | `GlobalRegistry` | the critical `NAME.quorum` |
+    ///
+    /// The node is then not ready without a majority of its voters, so start the voters in parallel. On a node with
+    /// entities, call this on the checks of `EntityObserver`.
+    ///
+    /// @since 0.7
+    public HealthChecks all() {
+        return new HealthChecks(node, new NodeChecks(node, true), checks, inhibitions, supervisors);
     }
 
     /// Adds a condition for readiness.
@@ -99,7 +125,7 @@ public final class HealthChecks implements MeterBinder {
         if (more.put(name, new Check(severity, check)) != null) {
             throw new IllegalArgumentException("two checks are called '" + name + "'");
         }
-        return new HealthChecks(node, more, inhibitions, supervisors);
+        return new HealthChecks(node, automatic, more, inhibitions, supervisors);
     }
 
     /// Adds the warning `members`, which fails while this node is not connected to a voter or sees too few nodes.
@@ -130,23 +156,23 @@ public final class HealthChecks implements MeterBinder {
     /// | `NAME.states-lost` | warning | this node has counted a state as lost in the last 15 minutes |
     /// | `NAME.drained` | info | this node is drained |
     public HealthChecks supervisor(DistributedSupervisor supervisor) {
-        String name = supervisor.name();
-        HealthChecks checks = check(name + ".majority", () -> ClusterChecks.majority(supervisor))
-                .check(name + ".placement", () -> ClusterChecks.placement(supervisor))
-                .check(name + ".drained", Severity.INFO, () -> ClusterChecks.drained(supervisor, node.name()));
-        if (!SupervisorAccess.hasWorkers(supervisor)) {
-            return checks;
+        HealthChecks more = with(NodeChecks.of(supervisor, node));
+        return SupervisorAccess.hasWorkers(supervisor) ? more.watching(List.of(supervisor)) : more;
+    }
+
+    private HealthChecks with(Map<String, Check> more) {
+        HealthChecks all = this;
+        for (Map.Entry<String, Check> one : more.entrySet()) {
+            all = all.check(
+                    one.getKey(), one.getValue().severity(), one.getValue().condition());
         }
-        return checks.check(name + ".types", () -> SupervisorAccess.typesProblem(supervisor))
-                .check(name + ".builds", Severity.WARNING, () -> SupervisorAccess.typesWarning(supervisor))
-                .check(name + ".workers-down", Severity.WARNING, () -> ClusterChecks.down(supervisor))
-                .check(name + ".states-lost", Severity.WARNING, () -> ClusterChecks.lostStates(supervisor))
-                .watching(List.of(supervisor));
+        return all;
     }
 
     private HealthChecks watching(List<DistributedSupervisor> more) {
         return new HealthChecks(
                 node,
+                automatic,
                 checks,
                 inhibitions,
                 Stream.concat(supervisors.stream(), more.stream()).toList());
@@ -168,23 +194,27 @@ public final class HealthChecks implements MeterBinder {
         if (more.stream().anyMatch(one -> (cause + ".").startsWith(one.symptom() + "."))) {
             throw new IllegalArgumentException("'" + cause + "' is a symptom itself; name the root cause");
         }
-        return new HealthChecks(node, checks, List.copyOf(more), supervisors);
+        return new HealthChecks(node, automatic, checks, List.copyOf(more), supervisors);
     }
 
     /// Runs the checks, and returns those that fail, the worst first. Answers within 800 ms.
     public List<HealthProblem> problems() throws InterruptedException {
-        if (node.isClosed() || stopping) {
+        if (node.isClosed() || isStopping()) {
             return List.of(
                     new HealthProblem("node", Severity.CRITICAL, node + (node.isClosed() ? " is closed" : " stops")));
         }
         long deadline = node.host().clock().nanos() + Probes.CHECKS_TIMEOUT.toNanos();
         List<HealthProblem> all = new ArrayList<>();
-        for (Map.Entry<String, CheckRun> run : begin().entrySet()) {
-            Severity severity = Objects.requireNonNull(checks.get(run.getKey())).severity();
+        List<DistributedSupervisor> checked = currentSupervisors();
+        Map<String, Check> current = current();
+        for (Map.Entry<String, CheckRun> run : begin(current).entrySet()) {
+            Severity severity =
+                    Objects.requireNonNull(current.get(run.getKey())).severity();
             run.getValue().problem(deadline).ifPresent(why -> all.add(new HealthProblem(run.getKey(), severity, why)));
         }
         if (all.stream().noneMatch(problem -> problem.severity() == Severity.CRITICAL)) {
-            supervisors.forEach(supervisor -> SupervisorAccess.confirmReady(supervisor)
+            automatic.passed(current.keySet());
+            checked.forEach(supervisor -> SupervisorAccess.confirmReady(supervisor)
                     .ifPresent(
                             why -> all.add(new HealthProblem(supervisor.name() + ".types", Severity.CRITICAL, why))));
         }
@@ -194,9 +224,22 @@ public final class HealthChecks implements MeterBinder {
                 .toList();
     }
 
+    private Map<String, Check> current() {
+        Map<String, Check> current = automatic.current();
+        current.putAll(checks);
+        return current;
+    }
+
+    private List<DistributedSupervisor> currentSupervisors() {
+        return Stream.concat(supervisors.stream(), automatic.supervisors().stream())
+                .distinct()
+                .toList();
+    }
+
     /// A run of each check: the one that is under way, or a new one.
-    private synchronized Map<String, CheckRun> begin() {
-        checks.forEach((name, check) -> runs.compute(
+    private synchronized Map<String, CheckRun> begin(Map<String, Check> current) {
+        runs.keySet().retainAll(current.keySet());
+        current.forEach((name, check) -> runs.compute(
                 name,
                 (_, run) -> run == null || run.hasEnded() ? new CheckRun(node.host(), name, check.condition()) : run));
         return new TreeMap<>(runs);
@@ -204,14 +247,12 @@ public final class HealthChecks implements MeterBinder {
 
     /// These checks and those of another instance.
     HealthChecks and(HealthChecks other) {
-        if (checks.isEmpty()) {
+        if (checks.isEmpty() && !automatic.coversAll()) {
             return other;
         }
-        HealthChecks all = other.watching(supervisors);
-        for (Map.Entry<String, Check> one : checks.entrySet()) {
-            all = all.check(
-                    one.getKey(), one.getValue().severity(), one.getValue().condition());
-        }
+        HealthChecks all = (automatic.coversAll() ? other.all() : other)
+                .watching(supervisors)
+                .with(checks);
         for (Inhibition rule : inhibitions) {
             all = all.inhibit(rule.cause(), rule.symptom());
         }
@@ -228,14 +269,18 @@ public final class HealthChecks implements MeterBinder {
     }
 
     boolean isStopping() {
-        return stopping;
+        return stopping || NodeLifecycle.of(node).phase().compareTo(NodeLifecycle.Phase.DRAINING) >= 0;
+    }
+
+    Node node() {
+        return node;
     }
 
     /// Registers the gauges `pando.ready` and `pando.health.problem`, which are 0 or 1. Both have the tag `node`; the
     /// second one also has `check` and `severity`. Reasons are no tags, since they vary without limit.
     ///
-    /// Each [#supervisor] adds the gauge `pando.workers.down` and the counter `pando.workers.states.lost`, with the
-    /// tags `node` and `supervisor`.
+    /// Each supervisor adds the gauge `pando.workers.down` and the counter `pando.workers.states.lost`, with the
+    /// tags `node` and `supervisor`. Components that start later get their meters then.
     @Override
     public void bindTo(MeterRegistry registry) {
         Tags tags = Tags.of("node", node.name().toString());
@@ -243,13 +288,34 @@ public final class HealthChecks implements MeterBinder {
                 .description("1 while the node is ready")
                 .tags(tags)
                 .register(registry);
-        checks.forEach((name, check) -> Gauge.builder(
+        Set<String> boundChecks = ConcurrentHashMap.newKeySet();
+        Set<String> boundSupervisors = ConcurrentHashMap.newKeySet();
+        Runnable bindNew = () -> {
+            current().forEach((name, check) -> {
+                if (boundChecks.add(name)) {
+                    bind(
+                            name,
+                            registry,
+                            tags.and("check", name, "severity", check.severity().label()));
+                }
+            });
+            for (DistributedSupervisor supervisor : currentSupervisors()) {
+                if (boundSupervisors.add(supervisor.name())) {
+                    bind(supervisor, registry, tags.and("supervisor", supervisor.name()));
+                }
+            }
+        };
+        bindNew.run();
+        NodeLifecycle.of(node).components().subscribe(_ -> bindNew.run());
+    }
+
+    private void bind(String check, MeterRegistry registry, Tags tags) {
+        Gauge.builder(
                         "pando.health.problem",
-                        () -> fails(problem -> problem.check().equals(name)) ? 1 : 0)
+                        () -> fails(problem -> problem.check().equals(check)) ? 1 : 0)
                 .description("1 while a health check fails")
-                .tags(tags.and("check", name, "severity", check.severity().label()))
-                .register(registry));
-        supervisors.forEach(supervisor -> bind(supervisor, registry, tags.and("supervisor", supervisor.name())));
+                .tags(tags)
+                .register(registry);
     }
 
     private static void bind(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// ```java
 /// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("0.0.0.0", 8080))
-///         .check("cluster", ReadinessCheck.joined(topologies))
+///         .health(HealthChecks.of(node).all())
 ///         .check("disk", () -> Files.isWritable(folder) ? Optional.empty() : Optional.of(folder + " is read-only"));
 /// Supervisor service = Supervisor.of(
 ///         Strategy.REST_FOR_ONE, cluster.childSpec(), workers.childSpec(), topologies.childSpec());
@@ -83,7 +83,8 @@ public final class HttpEndpoint implements Supervisable {
         this.handlers = Collections.unmodifiableSortedMap(handlers);
     }
 
-    /// An endpoint without checks, which listens while its [#childSpec] runs. A node can have one.
+    /// An endpoint with only the [safeguards][HealthChecks#of] as checks, which listens while its [#childSpec] runs. A
+    /// node can have one.
     ///
     /// @param address where to listen. Kubernetes asks at the address of the pod; `0.0.0.0` has it, too
     /// @throws IllegalArgumentException when the host of the address is unknown

@@ -5,6 +5,7 @@ import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.discovery.TopologyStatus;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +44,12 @@ final class JoinedCheck implements ReadinessCheck {
         if (problem.isEmpty() && topologies.cluster().nodes().isEmpty()) {
             problem = refusing(OpenPorts.among(unmet(all)));
         }
-        joined = problem.isEmpty();
+        Node node = topologies.cluster().node();
+        problem = problem.or(() -> ClusterChecks.admission(node));
+        if (problem.isEmpty()) {
+            ClusterChecks.establish(node);
+            joined = true;
+        }
         return problem;
     }
 

@@ -1,6 +1,14 @@
 package dev.pando.observer.http;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.pando.cluster.Cluster;
+import dev.pando.core.Node;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.observer.CallMeters;
+import dev.pando.observer.ClusterMonitor;
+import dev.pando.observer.MonitorConfig;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -16,9 +24,10 @@ import java.nio.charset.StandardCharsets;
 /// Serves meters in the format of Prometheus.
 ///
 /// ```java
-/// Metrics metrics = Metrics.create();
-/// ClusterMonitor monitor = ClusterMonitor.of(cluster, metrics.registry(), MonitorConfig.of(3));
-/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080)).serve("/metrics", metrics);
+/// HealthChecks health = HealthChecks.of(node).all();
+/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080))
+///         .health(health)
+///         .serve("/metrics", Metrics.of(health));
 /// ```
 ///
 /// The JVM's memory, threads and processors are among them. `examples/monitoring` has a configuration of Prometheus
@@ -39,7 +48,37 @@ public final class Metrics implements PathHandler {
         this.tokens = tokens;
     }
 
-    /// Meters that programs of this machine may read.
+    /// As [#of(HealthChecks, MonitorConfig)], for a cluster of any size.
+    ///
+    /// @since 0.7
+    public static Metrics of(HealthChecks health) {
+        return of(health, MonitorConfig.of(1));
+    }
+
+    /// The meters of these checks and of their node: its JVM, calls, cluster, distributed supervisors and global
+    /// registries, also if they start later. Programs of this machine may read them.
+    ///
+    /// This runs the node's [ClusterMonitor] from the start of its cluster on. To run your own, use [#create].
+    /// `EntityObserver` serves the meters of entities.
+    ///
+    /// @since 0.7
+    public static Metrics of(HealthChecks health, MonitorConfig monitor) {
+        Metrics metrics = create();
+        Node node = health.node();
+        health.bindTo(metrics.registry);
+        new CallMeters(node).bindTo(metrics.registry);
+        NodeLifecycle.of(node).components().subscribe(component -> {
+            GlobalRegistries.bind(component, metrics.registry);
+            if (component instanceof Cluster cluster) {
+                // In a process of its own, so that the monitor can neither delay nor fail the cluster's start.
+                node.spawn(() -> node.start(
+                        Supervisor.of(Strategy.ONE_FOR_ONE, ClusterMonitor.of(cluster, metrics.registry, monitor))));
+            }
+        });
+        return metrics;
+    }
+
+    /// Only the meters of the JVM, which programs of this machine may read.
     public static Metrics create() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         new JvmMemoryMetrics().bindTo(registry);

@@ -41,7 +41,8 @@ public interface ReadinessCheck {
     /// failed three connection attempts in a row. So the first nodes of a new cluster become ready, too.
     ///
     /// A node without any connection is not ready while one of those endpoints has a listener. Its cookie, cluster
-    /// name or TLS settings then differ from that node's.
+    /// name or TLS settings then differ from that node's. Several new nodes with the same wrong cookie are
+    /// not ready either, while a node that has passed this check refuses them.
     static ReadinessCheck joined(Topologies topologies) {
         return new JoinedCheck(topologies);
     }

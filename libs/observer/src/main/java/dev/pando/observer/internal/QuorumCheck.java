@@ -5,7 +5,6 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.global.GlobalStatus;
-import dev.pando.observer.http.ReadinessCheck;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -13,7 +12,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Holds while a majority of the voters grants names.
-public final class QuorumCheck implements ReadinessCheck {
+public final class QuorumCheck {
 
     /// The loss of one node, the leader, must not make all others unready. An election takes a few seconds.
     static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(10);
@@ -27,7 +26,6 @@ public final class QuorumCheck implements ReadinessCheck {
         this.registry = registry;
     }
 
-    @Override
     public synchronized Optional<String> problem() {
         Collection<NodeName> inReach = new TreeSet<>(cluster.nodes());
         inReach.add(cluster.node().name());

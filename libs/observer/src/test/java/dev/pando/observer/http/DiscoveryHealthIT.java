@@ -103,12 +103,13 @@ final class DiscoveryHealthIT {
     @Tag("thorough")
     void bothEqualHalvesWarnUntilTheyMeet() {
         List<Integer> ports = FreePorts.take(4);
-        var all = new Reported(
-                ports.stream().map(port -> new Endpoint("127.0.0.1", port)).toList());
+        var all = new Reported(new CopyOnWriteArrayList<>());
         List<Cookie> cookies = List.of(Cookie.random(), Cookie.random());
         List<HealthChecks> health = IntStream.range(0, 4)
                 .mapToObj(i -> start(ports.get(i), cookies.get(i / 2), all))
                 .toList();
+        health.forEach(DiscoveryHealthIT::awaitHealthy);
+        ports.forEach(port -> all.endpoints().add(new Endpoint("127.0.0.1", port)));
 
         for (int i = 0; i < 4; i++) {
             awaitOnlyProblem(health.get(i), "discovery: ", "cannot connect", ":" + ports.get(3 - i));

@@ -12,41 +12,105 @@ import dev.pando.cluster.discovery.Topology;
 import dev.pando.core.Node;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Placement;
 import dev.pando.testkit.FreePorts;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Whether a node over real sockets is ready. `NodeCommandIT` has one that meets the others.
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
 final class ReadinessIT {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
-    private final List<Integer> ports = FreePorts.take(2);
+    private final List<Integer> ports = FreePorts.take(4);
+    private final Cookie right = Cookie.random();
+    private final Cookie wrong = Cookie.random();
+    private final List<Node> nodes = new ArrayList<>();
 
-    /// A node with a cookie of its own that looks for the first one.
-    private ReadinessCheck start(Node node, int port) {
-        ClusterConfig config = ClusterConfig.of("test").cookie(Cookie.random()).listen("127.0.0.1", port);
+    private record Pod(Cluster cluster, ReadinessCheck joined, HealthChecks safeguards) {
+        void awaitReady() {
+            eventually(DEADLINE, () -> assertThat(joined.problem()).isEmpty());
+            eventually(DEADLINE, () -> assertThat(safeguards.problems()).isEmpty());
+        }
+
+        void awaitRefusal(String reason) {
+            eventually(
+                    DEADLINE, () -> assertThat(joined.problem().orElseThrow()).startsWith(reason));
+        }
+    }
+
+    @AfterEach
+    void close() {
+        nodes.reversed().forEach(Node::close);
+    }
+
+    /// Starts a node on the next port. It looks for nodes on all ports.
+    private Pod start(Cookie cookie) {
+        ClusterConfig config = ClusterConfig.of("test").cookie(cookie).listen("127.0.0.1", ports.get(nodes.size()));
+        Node node = Node.start("node" + nodes.size());
+        nodes.add(node);
         Cluster cluster = Cluster.of(node, config);
-        Topology first = Topology.of("first", StaticHosts.of("127.0.0.1:" + ports.getFirst()));
-        Topologies topologies = Topologies.of(cluster, first.connect(Duration.ofMillis(500)));
-        node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster.childSpec(), topologies.childSpec()));
-        return ReadinessCheck.joined(topologies);
+        StaticHosts hosts =
+                StaticHosts.of(ports.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new));
+        Topologies topologies = Topologies.of(cluster, Topology.of("all", hosts).connect(Duration.ofMillis(500)));
+        var carts = DistributedSupervisor.of(cluster, "carts", Placement.consistentHash());
+        node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, carts, topologies));
+        return new Pod(cluster, ReadinessCheck.joined(topologies), HealthChecks.of(node));
+    }
+
+    private List<Pod> startPair(Cookie cookie) {
+        List<Pod> pair = List.of(start(cookie), start(cookie));
+        pair.forEach(pod -> assertThat(pod.cluster().awaitMembers(2, DEADLINE)).isTrue());
+        return pair;
     }
 
     @Test
-    void aNodeWithAnotherCookieThanTheOthersIsNotReady() throws Exception {
-        try (Node first = Node.start("first");
-                Node outsider = Node.start("outsider")) {
-            start(first, ports.getFirst());
-            ReadinessCheck joined = start(outsider, ports.getLast());
+    void aNodeWithAnotherCookieThanTheOthersIsNotReady() {
+        start(right);
 
-            String alone = "this node is alone, though somebody listens at 127.0.0.1:" + ports.getFirst();
-            // Before that it looks for others and connects.
-            eventually(
-                    DEADLINE, () -> assertThat(joined.problem().orElseThrow()).startsWith(alone));
+        start(wrong).awaitRefusal("this node is alone, though somebody listens at 127.0.0.1:" + ports.getFirst());
+    }
+
+    @Test
+    void twoNodesWithAWrongCookieAreNotReadyWhileTheClusterRuns() throws Exception {
+        start(right).awaitReady();
+        List<Pod> refused = startPair(wrong);
+
+        String reason = "the cluster already runs at 127.0.0.1:" + ports.getFirst();
+        for (Pod pod : refused) {
+            pod.awaitRefusal(reason);
+            assertThat(pod.safeguards().problems()).singleElement().asString().contains(reason);
         }
+
+        nodes.getFirst().close();
+        refused.forEach(Pod::awaitReady);
+    }
+
+    @Test
+    void aRefusedNewcomerAndAForeignListenerDoNotBlockAColdStart() throws Exception {
+        try (var _ = new ServerSocket(ports.getLast(), 50, InetAddress.getLoopbackAddress())) {
+            start(wrong);
+
+            startPair(right).forEach(Pod::awaitReady);
+        }
+    }
+
+    @Test
+    void aStrayNodeThatIsReadyDoesNotBlockADeploy() {
+        start(right).awaitReady();
+        ClusterChecks.establish(start(wrong).cluster().node());
+
+        start(right).awaitReady();
     }
 }

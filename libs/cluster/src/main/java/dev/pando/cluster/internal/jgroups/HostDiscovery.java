@@ -1,14 +1,17 @@
 package dev.pando.cluster.internal.jgroups;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
@@ -17,6 +20,7 @@ import org.jgroups.Message;
 import org.jgroups.PhysicalAddress;
 import org.jgroups.View;
 import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.PING;
 import org.jgroups.protocols.PingData;
 import org.jgroups.protocols.PingHeader;
 import org.jgroups.protocols.TCPPING;
@@ -37,13 +41,26 @@ final class HostDiscovery extends TCPPING {
     /// How often a joining member asks the hosts that a directory lists. They may still be joining themselves.
     private static final int LISTED_RUNS = 5;
 
+    /// A response has a second header with this id while its sender is not established. No stack has that protocol, so
+    /// releases before 0.7 ignore the header.
+    private static final short NEWCOMER = ClassConfigurator.getProtocolId(PING.class);
+
+    /// How long a host counts as running after its last response, unless its port is found closed.
+    private static final Duration RESPONSE_TTL = Duration.ofSeconds(30);
+
+    private record Response(Address sender, long nanos) {}
+
     private final Runnable beforeJoin;
+    /// The last response of each established host that this member seeks.
+    private final Map<PhysicalAddress, Response> established = new ConcurrentHashMap<>();
+
     private final Set<PhysicalAddress> beingAsked = ConcurrentHashMap.newKeySet();
     private final Set<PhysicalAddress> listed = ConcurrentHashMap.newKeySet();
     /// Whether a joining member need not wait, because the ports of all its hosts are closed.
     private volatile boolean hasNobodyToAsk;
 
     private volatile @Nullable Responses joinAnswers;
+    private volatile BooleanSupplier isEstablished = () -> false;
 
     HostDiscovery() {
         this(() -> {});
@@ -78,6 +95,7 @@ final class HostDiscovery extends TCPPING {
 
     /// Ends the wait of a joining member when the last port of [#addListed] is found closed.
     void portClosed(PhysicalAddress host) {
+        established.remove(host);
         if (listed.remove(host) && listed.isEmpty()) {
             hasNobodyToAsk = true;
             Responses waiting = joinAnswers;
@@ -85,6 +103,56 @@ final class HostDiscovery extends TCPPING {
                 waiting.done();
             }
         }
+    }
+
+    void announceEstablished(BooleanSupplier condition) {
+        isEstablished = condition;
+    }
+
+    @Override
+    protected void sendDiscoveryResponse(List<PingData> members, Address requester) {
+        Message response = new BytesMessage(requester)
+                .setFlag(Message.Flag.OOB, Message.Flag.DONT_BUNDLE)
+                .setFlag(Message.TransientFlag.DONT_BLOCK)
+                .putHeader(id, new PingHeader(PingHeader.GET_MBRS_RSP))
+                .setArray(marshal(members));
+        if (!isEstablished.getAsBoolean()) {
+            response.putHeader(NEWCOMER, new PingHeader(PingHeader.GET_MBRS_RSP));
+        }
+        down_prot.down(response);
+    }
+
+    @Override
+    protected @Nullable Object handle(PingHeader header, Message message) {
+        Object result = super.handle(header, message);
+        PhysicalAddress host = header.type() == PingHeader.GET_MBRS_RSP ? address(message.getSrc()) : null;
+        if (host != null) {
+            if (message.getHeader(NEWCOMER) == null) {
+                established.put(host, new Response(message.getSrc(), System.nanoTime()));
+            } else {
+                established.remove(host);
+            }
+            established.keySet().retainAll(initial_hosts);
+        }
+        return result;
+    }
+
+    @Override
+    public @Nullable Object down(Event event) {
+        if (event.getType() == Event.VIEW_CHANGE) {
+            View next = event.getArg();
+            established.values().removeIf(last -> next.containsMember(last.sender()));
+        }
+        return super.down(event);
+    }
+
+    List<PhysicalAddress> establishedOutsiders() {
+        View joined = view;
+        established
+                .values()
+                .removeIf(last -> System.nanoTime() - last.nanos() > RESPONSE_TTL.toNanos()
+                        || (joined != null && joined.containsMember(last.sender())));
+        return List.copyOf(established.keySet());
     }
 
     /// @param missing members whose addresses are not known; `null` to find other groups

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.jgroups.Address;
 import org.jgroups.BytesMessage;
 import org.jgroups.Event;
@@ -278,8 +279,21 @@ public final class JGroupsEngine implements Engine, ClusterAccess.Sightings {
     private void portClosed(InetSocketAddress address) {
         if (directory != null) {
             directory.portClosed(address);
-            hosts.portClosed(physical(address));
         }
+        hosts.portClosed(physical(address));
+    }
+
+    /// Sets what this node answers to non-members; see [dev.pando.cluster.internal.Admission].
+    public void announceEstablished(BooleanSupplier isEstablished) {
+        hosts.announceEstablished(isEstablished);
+    }
+
+    /// The sought addresses at which an established non-member with this cluster's name answers.
+    public List<String> establishedOutsiders() {
+        return hosts.establishedOutsiders().stream()
+                .map(PhysicalAddress::printIpAddress)
+                .sorted()
+                .toList();
     }
 
     private static PhysicalAddress physical(InetSocketAddress address) {

@@ -134,7 +134,7 @@ record Observed(
             if (!(bean instanceof GlobalRegistry registry)) {
                 return node;
             }
-            HealthChecks checks = node.checks.check(name + ".quorum", new QuorumCheck(node.cluster, registry));
+            HealthChecks checks = node.checks.check(name + ".quorum", new QuorumCheck(node.cluster, registry)::problem);
             return node.with(checks, node.console.registry(registry)).with(new GlobalMeters(registry));
         }
     }

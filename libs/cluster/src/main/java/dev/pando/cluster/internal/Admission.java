@@ -1,0 +1,59 @@
+package dev.pando.cluster.internal;
+
+import dev.pando.cluster.internal.jgroups.JGroupsEngine;
+import dev.pando.cluster.spi.Engine;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps new nodes from getting ready beside a running cluster that refuses them. Thread-safe.
+///
+/// New nodes with the same wrong cookie form a cluster of their own, which may be the larger one. So seniority decides:
+/// a node is *established* once a readiness check has accepted its membership. Nodes of one cluster name answer each
+/// other's discovery requests whatever their cookies, and say there whether they are established. Nodes of releases
+/// before 0.7 count as established.
+///
+/// A new node waits while an established node is outside its group and none is inside. So other programs, other
+/// clusters and refused newcomers block nobody, and no stray node blocks a deploy into a running cluster. The wait has
+/// no timeout, because the deploy would then replace the nodes that have the states.
+public final class Admission {
+
+    private final BooleanSupplier hasEstablishedPeer;
+    private volatile @Nullable JGroupsEngine engine;
+    private volatile boolean established;
+
+    public Admission(BooleanSupplier hasEstablishedPeer) {
+        this.hasEstablishedPeer = hasEstablishedPeer;
+    }
+
+    /// Follows the engine that is about to join, and returns it.
+    public Engine watch(Engine next) {
+        if (next instanceof JGroupsEngine jgroups) {
+            jgroups.announceEstablished(this::isEstablished);
+            engine = jgroups;
+        }
+        return next;
+    }
+
+    public boolean isEstablished() {
+        return established;
+    }
+
+    /// Ends the check for good, so that a later partition takes no node out of service.
+    public void establish() {
+        established = true;
+    }
+
+    /// Why this node must not get ready. May wait briefly for its peers.
+    public Optional<String> problem() {
+        JGroupsEngine current = engine;
+        List<String> outsiders = established || current == null ? List.of() : current.establishedOutsiders();
+        if (outsiders.isEmpty() || hasEstablishedPeer.getAsBoolean()) {
+            return Optional.empty();
+        }
+        return Optional.of("the cluster already runs at " + String.join(", ", outsiders)
+                + ", and has not admitted this node. Give both the same cookie, or stop the nodes there if they are"
+                + " left over");
+    }
+}

@@ -1,0 +1,50 @@
+package dev.pando.observer.http;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.global.GlobalMeters;
+import dev.pando.global.GlobalRegistry;
+import dev.pando.observer.http.HealthChecks.Check;
+import dev.pando.observer.http.HealthProblem.Severity;
+import dev.pando.observer.internal.QuorumCheck;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The checks and meters of `pando-global`, which an application may exclude.
+final class GlobalRegistries {
+
+    private static final boolean AVAILABLE = isAvailable();
+
+    private GlobalRegistries() {}
+
+    private static boolean isAvailable() {
+        try {
+            var _ = GlobalRegistry.class;
+            return true;
+        } catch (NoClassDefFoundError _) {
+            return false;
+        }
+    }
+
+    /// @param known keeps each registry's check between calls
+    static Map<String, Check> checks(NodeLifecycle lifecycle, Map<Object, ReadinessCheck> known) {
+        Map<String, Check> checks = new TreeMap<>();
+        if (AVAILABLE) {
+            for (Cluster cluster : lifecycle.components().all(Cluster.class)) {
+                for (GlobalRegistry registry : lifecycle.components().all(GlobalRegistry.class)) {
+                    ReadinessCheck quorum =
+                            known.computeIfAbsent(registry, _ -> new QuorumCheck(cluster, registry)::problem);
+                    checks.put(registry.name() + ".quorum", new Check(Severity.CRITICAL, quorum));
+                }
+            }
+        }
+        return checks;
+    }
+
+    static void bind(Object component, MeterRegistry meters) {
+        if (AVAILABLE && component instanceof GlobalRegistry registry) {
+            new GlobalMeters(registry).bindTo(meters);
+        }
+    }
+}
