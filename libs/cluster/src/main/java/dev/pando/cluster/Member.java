@@ -25,6 +25,7 @@ import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -156,7 +157,7 @@ record Member(Cluster cluster, Sessions sessions, Admission admission, Supplier<
     public void terminate(ExitReason reason, Engine state) {
         NodeDrain drain = NodeLifecycle.of(Self.node()).drain();
         if (reason.isShutdown() && !sessions.nodes().isEmpty()) {
-            drain.backlogs().flush(_ -> true, Backlogs.TIMEOUT);
+            drain.backlogs().flush(_ -> true, Collections.min(List.of(drain.flushTime(), Backlogs.TIMEOUT)));
         }
         sessions.leave(state);
     }

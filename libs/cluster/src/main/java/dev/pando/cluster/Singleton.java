@@ -20,6 +20,7 @@ import dev.pando.core.Registry;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Token;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -108,8 +109,8 @@ public final class Singleton implements Supervisable {
         }
     }
 
-    /// Makes this node a candidate. The start does not wait for the singleton to run. The stop, or the
-    /// node's drain before it, ends the process gracefully if it runs here, and then lets another node take over.
+    /// Makes this node a candidate. The start does not wait for the singleton to run. The stop ends the process
+    /// gracefully if it runs here, and then lets another node take over. So does a signal.
     @Override
     public ChildSpec childSpec() {
         return server;
@@ -161,7 +162,7 @@ public final class Singleton implements Supervisable {
             }
             pause();
             left = timeout.minusNanos(now() - start);
-        } while (left.isPositive() && !node.isClosed());
+        } while (left.isPositive() && !NodeLifecycle.of(node).isStopping());
         throw new ExitException(new ExitReason.NoProcess(this + " on any node that " + node + " reaches"));
     }
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 /// ```
 ///
 /// SIGTERM, SIGINT and SIGHUP stop the tree, as do [#stop(Node)] and `System.exit` from outside the tree. The node
-/// first hands all its workers and singletons over, in at most four fifths of the deadline. Then the child that was
+/// first hands all its workers over, in at most four fifths of the deadline. Then the child that was
 /// started last stops first, each within its own shutdown timeout. Processes that still run at the deadline are
 /// killed and named in the log. A second signal kills them at once.
 ///

@@ -785,13 +785,13 @@ public final class Node implements AutoCloseable {
         return new Payload(message);
     }
 
-    /// Whether [#close] has drained the node, and stops or has stopped its processes. Until they have stopped, they can
-    /// still start others, except with [#start]. All other starts fail.
+    /// Whether [#close] was called. Once it has drained the node, only the node's own processes can start others,
+    /// and not with [#start].
     public boolean isClosed() {
         return starter.isClosed();
     }
 
-    /// Shuts the node down gracefully. It first hands all workers and singletons over to other nodes, and delivers the
+    /// Shuts the node down gracefully. It first hands all workers over to other nodes, and delivers the
     /// casts of its routers. It then stops the processes started by [#start] in reverse order, kills the rest, and
     /// cancels all timers. Waits at most 30 seconds, or five fourths of a longer `SupervisorOptions.drain`.
     ///

@@ -2,6 +2,7 @@ package dev.pando.core;
 
 import dev.pando.core.internal.ProcessTable;
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.lifecycle.NodeDrain;
 import dev.pando.core.spi.TraceContext;
 import dev.pando.core.spi.Tracing;
 import java.time.Duration;
@@ -34,10 +35,6 @@ final class ProcessStarter {
     /// The processes that the node stops when it closes. Guarded by itself.
     private final Set<Pid> roots = new LinkedHashSet<>();
 
-    /// Guarded by `roots`.
-    private boolean closing;
-
-    /// Set once the node is drained.
     private volatile boolean closed;
 
     /// Set once the top-level processes have stopped and the remaining processes are being killed.
@@ -256,7 +253,7 @@ final class ProcessStarter {
     /// Whether a closing node refuses a start. Servers keep handling messages during the shutdown, and their
     /// handlers may need other processes and timers.
     private boolean refuses(Launch launch) {
-        if (!closed) {
+        if (!node.lifecycle().isStopping()) {
             return false;
         }
         LocalProcess caller = Self.orNull();
@@ -271,13 +268,15 @@ final class ProcessStarter {
     void close(Runnable then) {
         LocalProcess closer;
         synchronized (roots) {
-            if (closing) {
+            if (closed) {
                 return;
             }
             // Waiting for other processes is much cheaper in a process than on a platform thread.
             closer = make(Launch.of((ProcessBody) this::drainAndStop), null);
-            closing = true;
-            closed = node.lifecycle().drain().isEmpty();
+            closed = true;
+            if (node.lifecycle().drain().isEmpty()) {
+                node.lifecycle().beginStop();
+            }
         }
         ReplySlot end = new ReplySlot();
         closer.addEnder(end);
@@ -303,7 +302,7 @@ final class ProcessStarter {
 
     private void awaitEnd(@Nullable LocalProcess caller, ReplySlot end) {
         node.calls().awaitEnd(caller, end, node.deadline(closeTimeout().plusSeconds(1)));
-        closed = true;
+        node.lifecycle().beginStop();
     }
 
     private Duration closeTimeout() {
@@ -314,15 +313,27 @@ final class ProcessStarter {
         Duration timeout = closeTimeout();
         long deadline = node.deadline(timeout);
         // An application drains the node itself, after its `beforeStop`.
-        stop(node.whereis(ApplicationLeader.NAME).stream().toList(), deadline);
-        long stopDeadline =
-                Math.min(deadline, node.deadline(node.lifecycle().drain().run(timeout, Duration.ZERO)));
-        List<Pid> started;
+        List<Pid> started = rootsInStopOrder();
+        stop(
+                started.subList(
+                        0,
+                        node.whereis(ApplicationLeader.NAME)
+                                        .map(started::indexOf)
+                                        .orElse(-1)
+                                + 1),
+                deadline);
+        NodeDrain drain = node.lifecycle().drain();
+        long stopDeadline = node.deadline(drain.run(
+                timeout, timeout.minusNanos(deadline - node.host().clock().nanos())));
+        node.lifecycle().beginStop();
+        drain.flush(queue -> !queue.isSupervised());
+        stop(rootsInStopOrder(), stopDeadline);
+    }
+
+    private List<Pid> rootsInStopOrder() {
         synchronized (roots) {
-            started = List.copyOf(roots).reversed();
-            closed = true;
+            return List.copyOf(roots).reversed();
         }
-        stop(started, stopDeadline);
     }
 
     private void stop(List<Pid> started, long deadline) {

@@ -28,7 +28,6 @@ import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
 import dev.pando.core.Via;
 import dev.pando.core.internal.Pause;
-import dev.pando.core.internal.lifecycle.Backlogs;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.Feature;
 import dev.pando.horde.internal.CastQueues;
@@ -276,10 +275,8 @@ public final class DistributedSupervisor implements Supervisable {
                                                 succession))
                                 .name(server)
                                 .shutdown(Duration.ofSeconds(30)),
-                        ChildSpec.of("drain", new Drain(this))
-                                .shutdown(options.drain()
-                                        .plus(Backlogs.TIMEOUT.multipliedBy(2))
-                                        .plusSeconds(1)))
+                        // It limits its waits itself.
+                        ChildSpec.of("drain", new Drain(this)).shutdown(Node.FOREVER))
                 .intensity(0, Duration.ofSeconds(1));
     }
 
@@ -657,6 +654,9 @@ public final class DistributedSupervisor implements Supervisable {
 
         @Override
         public void terminate(ExitReason reason, SupervisorDrain drain) {
+            if (supervisor.node.whereis(supervisor.server).isPresent()) {
+                NodeLifecycle.of(supervisor.node).components().unregister(supervisor.server.value());
+            }
             CastQueues.flushAll(supervisor.node, supervisor.route);
             boolean hadChildren = drain.runsProcesses();
             drain.finish();

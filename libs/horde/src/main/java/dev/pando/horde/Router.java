@@ -9,6 +9,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.supervisor.JoinGate;
@@ -137,7 +138,7 @@ public final class Router<K> {
                 key -> within -> startOrGet.apply(key, within),
                 null,
                 Retry.on(node),
-                new CastQueues<>(node, () -> true));
+                new CastQueues<>(node, null));
     }
 
     /// Sets the timeout of one attempt. After it, the router retries.
@@ -190,6 +191,9 @@ public final class Router<K> {
     /// The future completes in a process of the node, and fails with `Killed` if the node closes first.
     /// Cancelling it ends the retries, but the request may still be handled.
     public <R> CompletableFuture<R> callAsync(K key, Call<R> request, Duration timeout) {
+        if (gate != null && gate.join().isClosed()) {
+            NodeLifecycle.of(node).join().waiveIfInInit();
+        }
         CompletableFuture<R> answer = new CompletableFuture<>();
         Pid caller = node.spawn(() -> {
             try {
@@ -222,7 +226,7 @@ public final class Router<K> {
     ///
     /// A cast is dropped with a warning if the worker does not accept it, or crashes in it. Casts
     /// wait in this node's memory, and are lost if it crashes. A graceful shutdown delivers them, until its
-    /// deadline or until none has been handled for 4 seconds; an error in the log counts the rest. A worker on a
+    /// deadline or until none has been handled for 5 seconds; an error in the log counts the rest. A worker on a
     /// node of release 0.2 gets them at most once.
     ///
     /// @throws ExitException with `Overloaded` if 1,000 casts wait for the key, and none is handled in 5 seconds

@@ -6,7 +6,9 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pando.cluster.Singleton;
 import dev.pando.core.Application;
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisor;
@@ -17,6 +19,7 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,7 +112,52 @@ final class NodeDrainTest {
         alone.start(CounterNode.atStop(() -> List.of(alone.first(), alone.second())
                 .forEach(workers -> workers.router().cast("ada", new Work(Duration.ZERO)))));
 
-        assertThat(alone.time(alone.node()::close)).isLessThan(ofSeconds(5));
+        assertThat(alone.time(alone.node()::close)).isLessThan(ofSeconds(6));
+    }
+
+    @Test
+    void aSingletonServesTheChildrenThatStopBeforeIt() {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        ChildSpec spec = ChildSpec.of("visits", new CounterNode.Counter());
+        Singleton visits = Singleton.mayRunTwice(leaving.cluster(), spec);
+        List<Object> seen = new ArrayList<>();
+        leaving.start(visits, CounterNode.atStop(() -> seen.add(Self.call(visits.dest(), new Add(1)))));
+        simulation.run(leaving.node(), () -> visits.call(new Add(100)));
+        staying.start(Singleton.mayRunTwice(staying.cluster(), spec));
+        simulation.runFor(ofSeconds(2));
+
+        leaving.time(leaving.node()::close);
+
+        assertThat(seen).containsExactly(101);
+    }
+
+    @Test
+    void aLongBacklogLeavesTheTreeItsShareOfTheDeadline() {
+        List<Integer> codes = new ArrayList<>();
+        staying.begin(() -> codes.add(Application.of(staying.node(), staying.tree())
+                .deadline(ofSeconds(9))
+                .run()));
+        staying.time(() ->
+                IntStream.range(0, 900).forEach(_ -> staying.first().router().cast("ada", new Work(ofMillis(100)))));
+
+        Application.stop(staying.node());
+        simulation.runFor(ofSeconds(9));
+
+        assertThat(codes).containsExactly(Application.STOPPED);
+    }
+
+    @Test
+    void aNodeIsClosedFromTheBeginningOfItsDrain() {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        leaving.start();
+        occupy(leaving, ofSeconds(10));
+
+        AtomicBoolean done = leaving.begin(leaving.node()::close);
+        simulation.runFor(ofSeconds(1));
+
+        assertThat(leaving.node().isClosed()).isTrue();
+        assertThat(NodeLifecycle.of(leaving.node()).phase()).isEqualTo(NodeLifecycle.Phase.DRAINING);
+        assertThat(simulation.until(done::get, TIMEOUT)).isTrue();
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.Pause;
 import dev.pando.horde.CounterNode.Add;
 import dev.pando.horde.CounterNode.Work;
 import dev.pando.testkit.Simulation;
@@ -136,6 +137,16 @@ final class NodeJoinTest {
         Supervisor tree = next.tree(
                 CounterNode.atStart(() -> next.first().router().call("ada", new Add(1), TIMEOUT)),
                 discovery(Duration.ZERO));
+
+        assertThat(next.time(() -> next.node().start(tree))).isLessThan(ofMillis(200));
+    }
+
+    @Test
+    void anInitAfterDiscoveryCanWaitForTheEffectOfItsCast() {
+        Supervisor tree = next.tree(discovery(Duration.ZERO), CounterNode.atStart(() -> {
+            next.first().router().cast("ada", new Work(Duration.ZERO));
+            Pause.until(next.node(), () -> next.first().lookup("ada").isPresent(), TIMEOUT);
+        }));
 
         assertThat(next.time(() -> next.node().start(tree))).isLessThan(ofMillis(200));
     }

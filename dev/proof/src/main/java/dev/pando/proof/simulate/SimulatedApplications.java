@@ -39,6 +39,9 @@ final class SimulatedApplications {
     /// `docker stop` grants so much.
     private static final Duration SHUTDOWN_MAX = Duration.ofSeconds(10);
 
+    /// Below the drain's deadline. The feeds' last casts may be undeliverable then, which costs each node 5 s.
+    private static final Duration CLUSTER_SHUTDOWN_MAX = Duration.ofSeconds(18);
+
     /// How the program runs its tree, and ends it.
     private enum Form {
         CLOSE,
@@ -188,8 +191,9 @@ final class SimulatedApplications {
             simulation.note(instance.node.name().name(), "shuts down", "");
             var _ = instance.node.host().scheduler().start("shutdown", () -> end(instance));
         }
-        if (!judge.until(() -> leaving.stream().allMatch(instance -> instance.hasEnded), SHUTDOWN_MAX)) {
-            judge.require(new Verdict(List.of(names + " did not stop within " + SHUTDOWN_MAX)).and(journal.safety()));
+        Duration most = running.isEmpty() ? CLUSTER_SHUTDOWN_MAX : SHUTDOWN_MAX;
+        if (!judge.until(() -> leaving.stream().allMatch(instance -> instance.hasEnded), most)) {
+            judge.require(new Verdict(List.of(names + " did not stop within " + most)).and(journal.safety()));
         }
         names.forEach(simulation::crash);
     }

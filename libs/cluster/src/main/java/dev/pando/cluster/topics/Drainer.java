@@ -1,6 +1,7 @@
 package dev.pando.cluster.topics;
 
 import dev.pando.core.Node;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Runs a task in a process that exists only while there is work. Runs never overlap, and each [#wake] is followed
@@ -22,7 +23,7 @@ final class Drainer {
             try {
                 var _ = node.spawn(this::run);
             } catch (IllegalStateException e) {
-                if (!node.isClosed()) {
+                if (!NodeLifecycle.of(node).isStopping()) {
                     throw e;
                 }
             }

@@ -11,6 +11,7 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Self;
 import dev.pando.core.internal.ProcessAccess.BroadcastId;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.spi.Tracing;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
@@ -119,7 +120,7 @@ final class Relay {
 
     private void send(Outbound outbound, List<NodeName> receivers, Published message) {
         while (outbound.messages().isFull()
-                && !node.isClosed()
+                && !NodeLifecycle.of(node).isStopping()
                 && !Thread.currentThread().isInterrupted()) {
             node.host().scheduler().parkUntil(nanos() + WINDOW_POLL_INTERVAL.toNanos());
         }

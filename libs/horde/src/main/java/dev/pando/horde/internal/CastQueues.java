@@ -52,11 +52,11 @@ public final class CastQueues<K> {
 
     /// The counts of one queue.
     private static final class Progress implements Backlogs.Backlog {
-        final BooleanSupplier route;
+        final @Nullable BooleanSupplier route;
         final AtomicLong accepted = new AtomicLong();
         final AtomicLong completed = new AtomicLong();
 
-        Progress(BooleanSupplier route) {
+        Progress(@Nullable BooleanSupplier route) {
             this.route = route;
         }
 
@@ -72,26 +72,30 @@ public final class CastQueues<K> {
 
         @Override
         public boolean hasRoute() {
-            return route.getAsBoolean();
+            return route == null || route.getAsBoolean();
+        }
+
+        @Override
+        public boolean isSupervised() {
+            return route != null;
         }
     }
 
     private final Node node;
-    private final BooleanSupplier route;
+    private final @Nullable BooleanSupplier route;
     private final Map<K, Queue> queues = new ConcurrentHashMap<>();
 
-    /// @param route whether the workers can be reached at all
-    public CastQueues(Node node, BooleanSupplier route) {
+    /// @param route whether the workers can be reached at all; null for a router without a supervisor
+    public CastQueues(Node node, @Nullable BooleanSupplier route) {
         this.node = node;
         this.route = route;
     }
 
-    /// Waits for the present casts of all routers with this route, for at most [Backlogs#TIMEOUT].
+    /// Waits for the present casts of all routers with this route.
     public static void flushAll(Node node, BooleanSupplier route) {
         NodeLifecycle.of(node)
                 .drain()
-                .backlogs()
-                .flush(queue -> queue instanceof Progress progress && progress.route.equals(route), Backlogs.TIMEOUT);
+                .flush(queue -> queue instanceof Progress progress && route.equals(progress.route));
     }
 
     /// Whether [#add] may have to wait.
@@ -106,6 +110,10 @@ public final class CastQueues<K> {
     /// @param attempt tries for a while to have the cast handled, and throws if it was not
     /// @throws ExitException with `Overloaded` if the queue stays full for 5 seconds
     public void add(K key, Cast cast, Retry retry, Runnable attempt) {
+        if (route == null && NodeLifecycle.of(node).isStopping()) {
+            // Nothing would wait for this cast before its receiver stops.
+            throw new IllegalStateException("node " + node.name() + " is closed");
+        }
         Queue queue = reserve(key);
         queue.progress().accepted.incrementAndGet();
         try {

@@ -12,6 +12,7 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.StateNotStored;
 import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -129,7 +130,8 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                 failures.add(e, pid != null);
                 Duration left = end.left();
                 // A closing node ends its processes, so this loop needs no check of its own.
-                if (left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0 || (node.isClosed() && !Self.inProcess())) {
+                if (left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0
+                        || (NodeLifecycle.of(node).isStopping() && !Self.inProcess())) {
                     throw failures.toReport(timeout);
                 }
                 Duration base = Collections.min(List.of(RETRIES.delay(tries), left.dividedBy(4)));

@@ -6,6 +6,7 @@ import dev.pando.core.GenServer;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
 import dev.pando.core.Step;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,7 @@ public final class Probes {
 
     /// Why the program should be started again; empty while the node's processes run, whatever other nodes do.
     public Optional<String> notLive() {
-        if (node.isClosed()) {
+        if (NodeLifecycle.of(node).isStopping()) {
             return Optional.of(node + " is closed");
         }
         try {

@@ -12,6 +12,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -108,11 +109,11 @@ final class Candidate {
 
     private void scheduleNext() {
         schedule(peers.latest().isPresent() ? STANDBY_INTERVAL : POLL_BACK_OFF.delay(polls));
-        polls = Math.min(polls + 1, Byte.MAX_VALUE);
+        polls = !election.isExclusive() && directory.awaitsJoin() ? 0 : Math.min(polls + 1, Byte.MAX_VALUE);
     }
 
     void attempt() {
-        if (campaign != null || worker != null || node.isClosed()) {
+        if (campaign != null || worker != null || NodeLifecycle.of(node).isStopping()) {
             return;
         }
         if (notBeforeNanos - now() <= 0 && !peers.hasSuccessor() && (election.isExclusive() || isVacant())) {
@@ -158,7 +159,7 @@ final class Candidate {
         try {
             worker = Self.launch(claiming.behaviour(), spec.name(), Optional.empty(), Optional.empty());
         } catch (IllegalStateException | IllegalArgumentException e) {
-            if (!node.isClosed()) {
+            if (!NodeLifecycle.of(node).isStopping()) {
                 log.error("singleton '{}' cannot start: {}", spec.id(), e.getMessage());
             }
             availability.failed(e.toString());
@@ -217,9 +218,9 @@ final class Candidate {
         return delay;
     }
 
-    void drain() {
+    void drain(boolean stepsDown) {
         peers.beginDrain();
-        if (peers.hasSuccessor()) {
+        if (stepsDown && peers.hasSuccessor()) {
             stepDown();
             scheduleNext();
         }

@@ -4,16 +4,23 @@ import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
+import dev.pando.core.internal.Pause;
 import dev.pando.core.internal.lifecycle.NodeDrain;
 import java.time.Duration;
 
-/// A singleton's part in the drain of its node. The server keeps running, so callers here find the next holder.
+/// A singleton's part in the drain of its node. It has no state to move, so it runs until its turn in the tree,
+/// unless that turn may never come.
 record SingletonDrain(Node node, Pid server, SingletonDirectory directory) implements NodeDrain.Part {
 
+    private static final Duration SUCCESSOR_TIMEOUT = Duration.ofSeconds(1);
+
     @Override
-    public void drain(Duration limit) {
+    public void drain(Duration limit, boolean isJvmEnding) {
         try {
-            var _ = node.call(server, new SingletonMessage.Drain(), limit);
+            boolean ranHere = runsProcesses();
+            var _ = node.call(server, new SingletonMessage.Drain(isJvmEnding), limit);
+            // The program's own hook may still use the singleton's address.
+            Pause.until(node, () -> !ranHere || directory.holder().isPresent(), SUCCESSOR_TIMEOUT);
         } catch (ExitException _) {
             // The server has stopped, or finishes when the tree stops it.
             Self.checkpoint();

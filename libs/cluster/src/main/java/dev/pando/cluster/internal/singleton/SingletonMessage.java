@@ -26,8 +26,10 @@ public sealed interface SingletonMessage {
     @WireName("dev.pando.cluster.Singleton$Flush")
     record Flush() implements Call<Boolean>, SingletonMessage {}
 
-    /// The node drains. Answered once the singleton has stopped here, or if no other node would take it.
-    record Drain() implements Call<Boolean>, SingletonMessage {}
+    /// The node drains, and so lets other candidates go first.
+    ///
+    /// @param stepsDown whether the singleton stops here now, provided that another node would take it
+    record Drain(boolean stepsDown) implements Call<Boolean>, SingletonMessage {}
 
     /// Timer: try to acquire the singleton.
     record Attempt() implements SingletonMessage, Cast {}

@@ -15,6 +15,7 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.Comparator;
@@ -65,7 +66,7 @@ final class SingletonPeers {
 
     /// After a drain, the processes that stop later can still reach the holder on another node.
     void stop() {
-        directory.publish(latest().filter(_ -> draining.contains(node.name())));
+        directory.publish(latest().filter(_ -> NodeLifecycle.of(node).drain().hasBegun()));
     }
 
     void beginDrain() {

@@ -128,7 +128,7 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
             case Elected elected -> candidate.elected(elected.term());
             case Claimed claimed -> candidate.claimed(claimed.holder());
             case SingletonMessage.Drain drain -> {
-                candidate.drain();
+                candidate.drain(drain.stepsDown());
                 return Step.reply(drain, true, candidate);
             }
             case Flush flush -> {
@@ -160,5 +160,8 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
     @Override
     public void terminate(ExitReason reason, Candidate candidate) {
         candidate.stop();
+        if (reason.isShutdown()) {
+            NodeLifecycle.of(cluster.node()).components().unregister(name.value());
+        }
     }
 }

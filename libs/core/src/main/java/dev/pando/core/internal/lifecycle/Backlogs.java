@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 /// The queues of casts that a node has accepted and not yet delivered. Thread-safe.
 public final class Backlogs {
 
-    /// How long a shutdown waits without any delivery, and how long a process that stops waits for its casts.
-    public static final Duration TIMEOUT = Duration.ofSeconds(4);
+    /// How long a shutdown waits without any delivery: one attempt of a router.
+    public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /// One queue. Any thread reads it.
     public interface Backlog {
@@ -25,6 +25,9 @@ public final class Backlogs {
 
         /// `false` if waiting is pointless, because the way to the receiver has stopped.
         boolean hasRoute();
+
+        /// Whether a supervisor flushes the queue when it stops.
+        boolean isSupervised();
     }
 
     private static final long NEVER = -1;
@@ -57,7 +60,7 @@ public final class Backlogs {
             Duration left = limit.minusNanos(node.host().clock().nanos() - begun);
             Duration wait = left.compareTo(TIMEOUT) < 0 ? left : TIMEOUT;
             if (!wait.isPositive() || !Pause.until(node, () -> missing(targets) < before, wait)) {
-                if (wait.compareTo(TIMEOUT.dividedBy(2)) > 0) {
+                if (wait.compareTo(TIMEOUT.minus(TIMEOUT.dividedBy(10))) > 0) {
                     markStalled(targets.keySet(), completedBefore);
                 }
                 return;

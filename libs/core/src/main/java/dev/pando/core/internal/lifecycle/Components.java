@@ -12,11 +12,16 @@ public final class Components {
     private final Map<String, Object> byName = new LinkedHashMap<>();
     private final List<Consumer<Object>> subscribers = new ArrayList<>();
 
-    /// Adds a component, or replaces the one of that name. It stays listed when it stops.
+    /// Adds a component, or replaces the one of that name. It stays listed when it crashes.
     public synchronized void register(String name, Object component) {
         if (!component.equals(byName.put(name, component))) {
             subscribers.forEach(subscriber -> subscriber.accept(component));
         }
+    }
+
+    /// Removes a component that was stopped on purpose.
+    public synchronized void unregister(String name) {
+        byName.remove(name);
     }
 
     /// In the order of their first starts.

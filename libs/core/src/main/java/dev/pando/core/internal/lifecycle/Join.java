@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,15 +42,21 @@ public final class Join {
     public final class Hold implements AutoCloseable {
         private final String awaited;
         private final boolean isTree;
-        private final boolean discovers;
+        /// For a tree, how many of its searches have yet to open their own holds.
+        private final AtomicLong searches;
+
         private final long deadlineNanos = now() + TIMEOUT.toNanos();
         private volatile boolean seesPeer;
         private volatile boolean waived;
 
-        private Hold(String awaited, boolean isTree, boolean discovers) {
+        private Hold(String awaited, boolean isTree, long searches) {
             this.awaited = awaited;
             this.isTree = isTree;
-            this.discovers = discovers;
+            this.searches = new AtomicLong(searches);
+        }
+
+        private boolean discovers() {
+            return searches.get() > 0;
         }
 
         /// Reports whether a node of the cluster has answered, and is not connected yet.
@@ -72,8 +79,6 @@ public final class Join {
     private final List<Hold> holds = new CopyOnWriteArrayList<>();
     private final List<Runnable> startActions = new CopyOnWriteArrayList<>();
 
-    private volatile boolean hasSearched;
-
     Join(Node node) {
         this.node = node;
     }
@@ -82,13 +87,14 @@ public final class Join {
     ///
     /// @param awaited completes "has waited for"
     public Hold search(String awaited) {
-        hasSearched = true;
-        return add(new Hold(awaited, false, true));
+        Hold search = add(new Hold(awaited, false, 1));
+        holds.stream().filter(hold -> hold.isTree).forEach(tree -> tree.searches.decrementAndGet());
+        return search;
     }
 
     /// Opens a hold for the nodes that were found without a search.
     public Hold handshakes() {
-        return add(new Hold("the sessions with its hosts", false, true));
+        return add(new Hold("the sessions with its hosts", false, 1));
     }
 
     /// Opens a hold for the start of a tree, if it has a [Participant].
@@ -97,8 +103,10 @@ public final class Join {
         collect(tree, found);
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(add(
-                        new Hold("the start of its tree", true, found.stream().anyMatch(Participant::discovers))));
+                : Optional.of(add(new Hold(
+                        "the start of its tree",
+                        true,
+                        found.stream().filter(Participant::discovers).count())));
     }
 
     private static void collect(Supervisor tree, List<Participant> found) {
@@ -122,7 +130,7 @@ public final class Join {
 
     /// Whether the node may yet find other nodes.
     public boolean isDiscovering() {
-        return !holds.isEmpty() && open().stream().anyMatch(hold -> hold.discovers);
+        return !holds.isEmpty() && open().stream().anyMatch(Hold::discovers);
     }
 
     public boolean isTreeStarting() {
@@ -157,8 +165,8 @@ public final class Join {
     /// @throws ExitException with `Timeout` if a peer is still in sight at the end, or `Killed` after an interrupt
     public Duration awaitForCall(Duration timeout, BooleanSupplier isNeedless) {
         long begun = now();
-        if (ProcessAccess.get().blocksStartOfTree()) {
-            holds.stream().filter(hold -> hold.isTree).forEach(hold -> waiveForInit(hold, isNeedless));
+        if (!isNeedless.getAsBoolean()) {
+            waiveIfInInit();
         }
         BooleanSupplier mayGoOn =
                 () -> open().stream().allMatch(hold -> hold.waived && !hold.seesPeer) || isNeedless.getAsBoolean();
@@ -174,10 +182,17 @@ public final class Join {
         return timeout.minusNanos(now() - begun);
     }
 
-    private void waiveForInit(Hold tree, BooleanSupplier isNeedless) {
-        if (!tree.waived && !isNeedless.getAsBoolean()) {
+    /// Lets no call wait for the tree, if the tree waits for the caller.
+    public void waiveIfInInit() {
+        if (ProcessAccess.get().blocksStartOfTree()) {
+            holds.stream().filter(hold -> hold.isTree).forEach(this::waiveForInit);
+        }
+    }
+
+    private void waiveForInit(Hold tree) {
+        if (!tree.waived) {
             tree.waived = true;
-            if (tree.discovers && !hasSearched) {
+            if (tree.discovers()) {
                 log.warn(
                         "{}: an init calls a worker or singleton before discovery has started, so it may reach a"
                                 + " second copy. Put the topologies before that child, or make the call after"
@@ -204,7 +219,7 @@ public final class Join {
     private List<Hold> open() {
         for (Hold hold : holds) {
             if (now() - hold.deadlineNanos >= 0 && holds.remove(hold)) {
-                log.atLevel(hold.discovers ? Level.WARN : Level.DEBUG)
+                log.atLevel(hold.discovers() ? Level.WARN : Level.DEBUG)
                         .log(
                                 "{} has waited {} s for {}, and starts anyway. Until it has joined its cluster, a"
                                         + " supervisor without a quorum may start second copies of workers",

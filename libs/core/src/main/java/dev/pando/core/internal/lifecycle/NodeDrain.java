@@ -15,10 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hands all workers and singletons of a node over at once, and then delivers its casts. Thread-safe.
+/// Hands all workers of a node over at once, and then delivers its casts. Thread-safe.
 ///
 /// Each way to end a node calls [#run] before it stops a process. A shutdown may do so several times, also
 /// concurrently, and the runs share one deadline. The time between them belongs to the program, and does not
@@ -30,11 +31,16 @@ public final class NodeDrain {
     /// Stopping keeps one of so many shares of the deadline.
     private static final int SHARES = 5;
 
+    /// A stopping process gets this long for its last casts, even if the drain has used up its share.
+    private static final Duration FLUSH_TIME_MIN = Duration.ofMillis(250);
+
     /// A process that has something to hand over.
     public interface Part {
 
         /// Hands over what it can, and keeps serving the node's callers. Runs in a process of its own.
-        void drain(Duration limit);
+        ///
+        /// @param isJvmEnding whether the JVM may end next, without stopping any process
+        void drain(Duration limit, boolean isJvmEnding);
 
         /// The time for a drain, if the user has set one.
         default Optional<Duration> configuredTime() {
@@ -52,6 +58,7 @@ public final class NodeDrain {
     private final AtomicLong spentNanos = new AtomicLong();
     private volatile boolean begun;
     private volatile boolean ended;
+    private volatile long shareEndNanos;
 
     NodeDrain(Node node) {
         this.node = node;
@@ -117,9 +124,21 @@ public final class NodeDrain {
     /// @param used the part of it that the caller has used already
     /// @return the time that is left for stopping
     public Duration run(Duration deadline, Duration used) {
+        return run(deadline, used, false);
+    }
+
+    Duration run(Duration deadline, Duration used, boolean isJvmEnding) {
         begun = true;
         long start = now() - spentNanos.get();
-        drain(List.copyOf(parts.values()), drainShare(deadline).minus(used).minusNanos(now() - start));
+        Duration share = drainShare(deadline).minus(used).minusNanos(now() - start);
+        shareEndNanos = now() + nanos(share);
+        handOver(List.copyOf(parts.values()), share, isJvmEnding);
+        // Senders still run, and may be faster than their receivers. So a long backlog waits until they have stopped.
+        Duration forCasts = isJvmEnding ? shareLeft() : Collections.min(List.of(shareLeft(), Backlogs.TIMEOUT));
+        if (!backlogs.isEmpty()) {
+            ProcessAccess.get()
+                    .runAll(node, List.of(() -> backlogs.flush(_ -> true, forCasts)), forCasts.plus(FLUSH_TIME_MIN));
+        }
         ended = true;
         Duration left = deadline.minus(used).minusNanos(spentNanos.accumulateAndGet(now() - start, Math::max));
         return Collections.max(List.of(left, deadline.dividedBy(SHARES)));
@@ -130,39 +149,51 @@ public final class NodeDrain {
         return run(deadline(defaultDeadline), Duration.ZERO);
     }
 
-    /// Drains only the parts under a supervisor that is about to stop, unless the whole node has been drained.
+    /// Drains only the parts under a supervisor that is about to stop. If the whole node has been drained, this
+    /// resumes its deadline instead.
     public void runForTree(Pid supervisor, Duration deadline) {
         List<Part> below = parts.entrySet().stream()
                 .filter(part -> ProcessAccess.get().isBelow(node, part.getKey(), supervisor))
                 .map(Map.Entry::getValue)
                 .toList();
-        if (!below.isEmpty() && !ended) {
-            drain(below, drainShare(deadline));
+        if (ended) {
+            shareEndNanos = now() + nanos(drainShare(deadline)) - spentNanos.get();
+        } else if (!below.isEmpty()) {
+            handOver(below, drainShare(deadline), false);
         }
+    }
+
+    /// Waits for the casts of a process that stops: for the rest of the drain's share if the node shuts down.
+    public void flush(Predicate<Backlogs.Backlog> wanted) {
+        backlogs.flush(wanted, flushTime());
+    }
+
+    public Duration flushTime() {
+        return ended ? Collections.max(List.of(shareLeft(), FLUSH_TIME_MIN)) : Backlogs.TIMEOUT;
+    }
+
+    private Duration shareLeft() {
+        return Duration.ofNanos(shareEndNanos - now());
     }
 
     List<Part> partsWithProcesses() {
         return parts.values().stream().filter(Part::runsProcesses).toList();
     }
 
-    private void drain(List<Part> drained, Duration time) {
+    private void handOver(List<Part> drained, Duration time, boolean isJvmEnding) {
         Duration limit = time.isNegative() ? Duration.ZERO : time;
-        long start = now();
-        ProcessAccess.get()
-                .runAll(
-                        node,
-                        drained.stream()
-                                .<ProcessBody>map(part -> () -> part.drain(limit))
-                                .toList(),
-                        limit);
-        Duration left = limit.minusNanos(now() - start);
-        if (!backlogs.isEmpty()) {
-            ProcessAccess.get().runAll(node, List.of(() -> backlogs.flush(_ -> true, left)), left);
-        }
+        List<ProcessBody> bodies = drained.stream()
+                .<ProcessBody>map(part -> () -> part.drain(limit, isJvmEnding))
+                .toList();
+        ProcessAccess.get().runAll(node, bodies, limit);
     }
 
     private static Duration drainShare(Duration deadline) {
         return deadline.minus(deadline.dividedBy(SHARES));
+    }
+
+    private static long nanos(Duration time) {
+        return Collections.min(List.of(time, Node.FOREVER)).toNanos();
     }
 
     private long now() {

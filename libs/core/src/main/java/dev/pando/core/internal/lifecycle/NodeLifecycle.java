@@ -25,6 +25,7 @@ public final class NodeLifecycle {
     private final Join join;
     private final NodeDrain drain;
     private final Components components = new Components();
+    private volatile boolean stopping;
 
     public NodeLifecycle(Node node) {
         this.node = node;
@@ -37,13 +38,24 @@ public final class NodeLifecycle {
     }
 
     public Phase phase() {
-        if (node.isClosed() || drain.hasEnded()) {
+        if (stopping || drain.hasEnded()) {
             return Phase.STOPPING;
         }
-        if (drain.hasBegun()) {
+        if (node.isClosed() || drain.hasBegun()) {
             return Phase.DRAINING;
         }
         return join.isOpen() ? Phase.JOINING : Phase.SERVING;
+    }
+
+    /// Notes that [Node#close] has drained the node, and now stops its processes.
+    public void beginStop() {
+        stopping = true;
+    }
+
+    /// Whether [#beginStop] was called. The runtime asks this instead of [Node#isClosed], so that it works in a
+    /// drain.
+    public boolean isStopping() {
+        return stopping;
     }
 
     public Join join() {

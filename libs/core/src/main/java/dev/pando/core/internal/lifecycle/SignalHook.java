@@ -53,7 +53,7 @@ final class SignalHook {
         AtomicBoolean done = new AtomicBoolean();
         var _ = node.host().scheduler().start("drain of " + node, () -> {
             try {
-                var _ = drain.run(deadline, Duration.ZERO);
+                var _ = drain.run(deadline, Duration.ZERO, true);
             } finally {
                 done.set(true);
             }

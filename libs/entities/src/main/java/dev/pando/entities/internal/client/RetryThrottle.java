@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.client;
 
 import dev.pando.core.Node;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.spi.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -45,7 +46,7 @@ final class RetryThrottle {
         Outage outage = known == null ? fresh : known;
         Thread caller = Thread.currentThread();
         try {
-            while (!caller.isInterrupted() && !node.isClosed()) {
+            while (!caller.isInterrupted() && !NodeLifecycle.of(node).isStopping()) {
                 long now = nanos();
                 long wait = outage.remainingWait(caller, now, deadlineNanos - now);
                 if (wait <= 0) {

@@ -6,6 +6,7 @@ import dev.pando.core.BackOff;
 import dev.pando.core.Node;
 import dev.pando.core.internal.LogLimiter;
 import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.SendTracker;
 import dev.pando.entities.internal.base.ShardProtocol.Answer;
@@ -227,7 +228,7 @@ final class Route {
                 deadline - now - ATTEMPT_TIMEOUT_MIN.toNanos(),
                 THROTTLE_TIMEOUTS.delay(pauses).toNanos());
         throttle.awaitTurn(request.key().shard(), now + wait);
-        if (node.isClosed()) {
+        if (NodeLifecycle.of(node).isStopping()) {
             throw closed(node, request, inDoubt ? Reason.UNKNOWN_OUTCOME : Reason.UNAVAILABLE);
         }
         Duration base = RETRIES.delay(pauses);

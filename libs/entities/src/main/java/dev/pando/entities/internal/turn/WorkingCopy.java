@@ -3,6 +3,7 @@ package dev.pando.entities.internal.turn;
 import dev.pando.Job;
 import dev.pando.cluster.internal.TopicAccess;
 import dev.pando.core.Self;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.entities.internal.base.Address;
 import dev.pando.entities.internal.base.Envelope;
 import dev.pando.entities.internal.base.Environment;
@@ -478,7 +479,7 @@ final class WorkingCopy {
     /// Notifies subscribers if a turn ends between a commit and its publications. This process may be exiting.
     void reportUnpublished() {
         Set<String> topics = unpublished;
-        if (!topics.isEmpty() && !environment.node().isClosed()) {
+        if (!topics.isEmpty() && !NodeLifecycle.of(environment.node()).isStopping()) {
             var _ = environment
                     .node()
                     .spawn(() -> topics.forEach(topic -> TopicAccess.publishGap(context.topics(), topic)));

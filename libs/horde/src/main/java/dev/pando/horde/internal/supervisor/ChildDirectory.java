@@ -33,6 +33,7 @@ public final class ChildDirectory {
 
     private volatile List<Pid> standIns = List.of();
     private volatile boolean stopped;
+    private volatile boolean introduced;
     private volatile boolean hasWorkers = true;
 
     public ChildDirectory(String supervisor, Listeners listeners, Clock clock, Readiness readiness) {
@@ -85,6 +86,16 @@ public final class ChildDirectory {
         clear();
         standIns = List.of();
         stopped = false;
+        introduced = false;
+    }
+
+    void serverMeetsPeers() {
+        introduced = true;
+    }
+
+    /// Whether the server has stopped waiting for the rest of its tree.
+    boolean isIntroduced() {
+        return introduced;
     }
 
     void serverStops(List<Pid> others) {

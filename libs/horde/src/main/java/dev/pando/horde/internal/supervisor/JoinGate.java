@@ -29,7 +29,8 @@ public final class JoinGate {
         Join join = lifecycle.join();
         boolean closed = join.isOpen()
                 && directory.hasWorkers()
-                && (join.isDiscovering() || !cluster.nodes().isEmpty());
+                && (join.isDiscovering()
+                        || (!directory.isIntroduced() && !cluster.nodes().isEmpty()));
         if (!closed && !released.isEmpty()) {
             released.clear();
         }

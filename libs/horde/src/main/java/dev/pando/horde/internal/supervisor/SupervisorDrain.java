@@ -45,7 +45,7 @@ public final class SupervisorDrain implements NodeDrain.Part {
     }
 
     @Override
-    public void drain(Duration limit) {
+    public void drain(Duration limit, boolean isJvmEnding) {
         handOver(limit, false);
     }
 

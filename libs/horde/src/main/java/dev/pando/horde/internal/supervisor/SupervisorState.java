@@ -91,7 +91,6 @@ final class SupervisorState implements Moves.Context {
     private final StartRouter router;
     private final GracefulShutdown shutdown;
     private final Arrivals arrivals;
-    private boolean isIntroduced;
 
     SupervisorState(
             Cluster cluster,
@@ -188,8 +187,8 @@ final class SupervisorState implements Moves.Context {
     /// Meets the peers, which then place workers here. That waits for the rest of the tree, since workers may use any
     /// part of it, unless a caller needs the server earlier.
     void introduce() {
-        if (!isIntroduced) {
-            isIntroduced = true;
+        if (!directory.isIntroduced()) {
+            directory.serverMeetsPeers();
             otherScopes.start(peers.start());
             arrivals.refresh();
             Self.sendAfter(TICK, new SupervisorProtocol.Tick());
@@ -207,7 +206,7 @@ final class SupervisorState implements Moves.Context {
     }
 
     void handle(SupervisorProtocol message) {
-        if (!isIntroduced && message instanceof SupervisorProtocol.Synced) {
+        if (!directory.isIntroduced() && message instanceof SupervisorProtocol.Synced) {
             // The peer repeats its introduction in answer to that of this server.
             return;
         }
