@@ -1,0 +1,5 @@
+/// An application whose parts use each other in every direction, and four ways to run it.
+@NullMarked
+package dev.pando.market;
+
+import org.jspecify.annotations.NullMarked;
