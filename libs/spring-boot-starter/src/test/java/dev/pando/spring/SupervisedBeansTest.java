@@ -3,6 +3,7 @@ package dev.pando.spring;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.mockito.Mockito.mock;
 
 import dev.pando.Pando;
 import dev.pando.cluster.Cluster;
@@ -19,6 +20,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisable;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.spring.internal.node.BeanTree;
 import dev.pando.spring.internal.node.NoDatabaseAutoConfiguration;
@@ -39,6 +41,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import javax.sql.XADataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,8 +58,10 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 @Tag("slow")
 final class SupervisedBeansTest {
@@ -127,6 +132,91 @@ final class SupervisedBeansTest {
                     .run(second -> assertThat(IntStream.range(0, 10).mapToLong(id -> add(second, "till" + id)))
                             .containsOnly(2L));
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void workersMoveBeforeSchedulersRefuseTasks(boolean hasDatabase) throws IOException {
+        List<ApplicationContextRunner> pair = pair(hasDatabase);
+        pair.getFirst().withBean(WatchedScheduler.class).run(first -> {
+            add(first, "ada");
+            WatchedScheduler scheduler = first.getBean(WatchedScheduler.class);
+            pair.getLast().run(second -> {
+                awaitMembers(first, second);
+
+                first.close();
+
+                assertThat(scheduler.workerAtShutdown).matches(second.getBean(Node.class)::isHere);
+            });
+        });
+    }
+
+    /// Notes where a worker runs at the event from which Spring's scheduler refuses tasks.
+    @SuppressWarnings("serial") // It is never serialized.
+    static final class WatchedScheduler extends ThreadPoolTaskScheduler {
+        private volatile @Nullable Pid workerAtShutdown;
+
+        @Override
+        public void onApplicationEvent(ContextClosedEvent event) {
+            workerAtShutdown = event.getApplicationContext()
+                    .getBean(DistributedSupervisor.class)
+                    .lookup("ada")
+                    .orElse(null);
+            super.onApplicationEvent(event);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingAChildContextDrainsNothing(boolean hasDatabase) throws IOException {
+        pair(hasDatabase).getFirst().run(parent -> {
+            new ApplicationContextRunner()
+                    .withConfiguration(AutoConfigurations.of(PandoNodeAutoConfiguration.class))
+                    .withParent(parent)
+                    .run(child -> assertThat(add(child, "ada")).isOne());
+
+            assertThat(NodeLifecycle.of(parent.getBean(Node.class)).drain().hasBegun())
+                    .isFalse();
+            assertThat(add(parent, "ada")).isEqualTo(2);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLastInstanceKeepsAndStartsWorkersForItsLastRequests(boolean hasDatabase) throws IOException {
+        pair(hasDatabase).getFirst().run(context -> {
+            add(context, "ada");
+            Till.Drawer drawer = context.getBean(Till.Drawer.class);
+            List<Long> replies = new CopyOnWriteArrayList<>();
+            context.addApplicationListener(event -> {
+                if (event instanceof ContextClosedEvent) {
+                    replies.add(add(context, "ada"));
+                    replies.add(add(context, "bob"));
+                }
+            });
+
+            context.close();
+
+            assertThat(replies).containsExactly(2L, 1L);
+            assertThat(drawer.returned()).isEqualTo(2);
+        });
+    }
+
+    @Test
+    void aNodeThatOutlivesItsContextIsNotDrained() {
+        try (Node node = Node.start("shared")) {
+            tills.withBean(Node.class, () -> node, bean -> bean.setDestroyMethodName(""))
+                    .run(context -> assertThat(add(context, "ada")).isOne());
+
+            assertThat(NodeLifecycle.of(node).phase()).isEqualTo(NodeLifecycle.Phase.SERVING);
+        }
+    }
+
+    @Test
+    void aContextStartsWithAMockOfPando() {
+        withDatabase(empty)
+                .withBean(Pando.class, () -> mock(Pando.class))
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class ClusterConfiguration {
 
     @Bean
     @Lazy(false)
-    DrainListener pandoDrainListener(ApplicationContext context, Node node) {
+    DrainListener pandoDrainListener(ConfigurableApplicationContext context, Node node) {
         return new DrainListener(context, node, Node.class);
     }
 

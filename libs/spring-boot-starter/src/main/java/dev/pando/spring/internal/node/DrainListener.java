@@ -4,8 +4,12 @@ import dev.pando.core.Application;
 import dev.pando.core.Node;
 import dev.pando.core.internal.lifecycle.NodeDrain;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
-import org.springframework.context.ApplicationContext;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 
@@ -13,23 +17,31 @@ import org.springframework.core.Ordered;
 /// that event on, and workers may use them until they have moved.
 final class DrainListener implements ApplicationListener<ContextClosedEvent>, Ordered {
 
-    private final ApplicationContext context;
-    private final NodeDrain drain;
-    private final boolean ownsNode;
+    private final ConfigurableApplicationContext context;
+    private final Optional<NodeDrain> drain;
 
-    /// @param owner the type of the bean that closes the node. If a parent context has it, the node outlives this one
-    DrainListener(ApplicationContext context, Node node, Class<?> owner) {
+    /// @param node null if the owner is a test's mock
+    /// @param owner the type of the bean that closes the node
+    DrainListener(ConfigurableApplicationContext context, @Nullable Node node, Class<?> owner) {
         this.context = context;
-        this.drain = NodeLifecycle.of(node).drain();
-        this.ownsNode = context.getBeanNamesForType(owner, false, false).length > 0;
-        drain.disableSignalHook();
+        this.drain = node != null && destroys(context.getBeanFactory(), owner)
+                ? Optional.of(NodeLifecycle.of(node).drain())
+                : Optional.empty();
+        drain.ifPresent(NodeDrain::disableSignalHook);
+    }
+
+    /// A drain is final, so it must spare a node that outlives the context: a parent's, or one that the program closes.
+    private static boolean destroys(ConfigurableListableBeanFactory beans, Class<?> owner) {
+        return Stream.of(beans.getBeanNamesForType(owner, false, false))
+                .filter(beans::containsBeanDefinition)
+                .anyMatch(name -> !"".equals(beans.getBeanDefinition(name).getDestroyMethodName()));
     }
 
     /// A child context publishes its event here too.
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
-        if (ownsNode && event.getApplicationContext().equals(context)) {
-            var _ = drain.run(Application.DEADLINE);
+        if (drain.isPresent() && event.getApplicationContext().equals(context)) {
+            var _ = drain.get().run(Application.DEADLINE);
         }
     }
 

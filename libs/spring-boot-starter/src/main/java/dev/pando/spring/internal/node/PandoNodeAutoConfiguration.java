@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -35,7 +36,7 @@ public final class PandoNodeAutoConfiguration {
     }
 
     @Bean
-    DrainListener pandoEntitiesDrainListener(ApplicationContext context, Pando pando) {
+    DrainListener pandoEntitiesDrainListener(ConfigurableApplicationContext context, Pando pando) {
         return new DrainListener(context, pando.node(), Pando.class);
     }
 
