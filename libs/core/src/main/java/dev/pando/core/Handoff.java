@@ -43,7 +43,7 @@ public interface Handoff<S, T> {
     S restore(T exported, int version) throws Exception;
 
     /// Merges the state of the losing copy after a partition in which two copies ran. The default drops that
-    /// state.
+    /// state. But if the winner has never failed over and the loser began earlier, the winner restarts with it.
     ///
     /// Runs between two messages. An exception is logged, and the state stays as it was. If a connection breaks
     /// during the merge, the same state can arrive twice, so make the merge idempotent.

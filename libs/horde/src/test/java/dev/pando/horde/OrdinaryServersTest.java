@@ -262,6 +262,47 @@ final class OrdinaryServersTest {
         assertThat(SupervisorAccess.lostStates(app("n1"))).isOne();
     }
 
+    @ParameterizedTest
+    @CsvSource({"n3, n4", "n4, n3"})
+    void freshCopiesTakeTheStateOfAWorkerThatHasFailedOver(String metFirst, String metLast) {
+        start(4, DEFAULTS);
+        nodes.partition(List.of("n3"));
+        nodes.partition(List.of("n4"));
+        nodes.runFor(Duration.ofSeconds(20));
+        roomOn("n2", "a", 1);
+        nodes.crash("n2");
+        nodes.runFor(Duration.ofSeconds(20));
+        for (String node : List.of("n1", "n3", "n4")) {
+            send(roomOn(node, "a", 1), new Add(node));
+            nodes.runFor(Duration.ofSeconds(1));
+        }
+
+        nodes.heal();
+        nodes.partition(List.of(metLast));
+        nodes.runFor(Duration.ofSeconds(20));
+        assertThat(read(metFirst, "a")).containsExactly("n1");
+        nodes.heal();
+        nodes.runFor(Duration.ofSeconds(20));
+
+        nodes.run(nodes.member("n1").node(), () -> topic().publish(new Add("once")));
+        assertThat(read("n1", "a")).containsExactly("n1", "once");
+    }
+
+    @Test
+    void winnerOfAnOrdinaryPartitionKeepsItsOwnState() {
+        start(2, DEFAULTS);
+        send(roomOn("n1", "a", 0), new Add("first"));
+        nodes.runFor(Duration.ofSeconds(1));
+        nodes.partition(List.of("n1"));
+        nodes.runFor(Duration.ofSeconds(20));
+        send(roomOn("n2", "a", 0), new Add("second"));
+
+        nodes.heal();
+        nodes.runFor(Duration.ofSeconds(20));
+
+        assertThat(read("n2", "a")).containsExactly("first");
+    }
+
     @Test
     void permanentWorkerIsReportedAsDownAndRestartsAfterItsPause() {
         start(1, DEFAULTS);

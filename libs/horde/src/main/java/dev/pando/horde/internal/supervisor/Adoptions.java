@@ -75,7 +75,15 @@ final class Adoptions {
         open.put(key, new Adoption(adopt.from(), theirs));
         former.put(key, theirs);
         records.put(new Entry(
-                key, claim, token.stamp(), spec, ChildState.STARTING, Optional.empty(), false, adopt.cause()));
+                key,
+                claim,
+                token.stamp(),
+                spec,
+                ChildState.STARTING,
+                Optional.empty(),
+                false,
+                adopt.cause(),
+                theirs.stateOrigin()));
         return true;
     }
 

@@ -5,6 +5,7 @@ import dev.pando.core.Handoff;
 import dev.pando.core.HybridClock;
 import dev.pando.core.Pid;
 import dev.pando.core.Restart;
+import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireName;
 import dev.pando.horde.Arrival;
@@ -21,6 +22,7 @@ import java.util.Optional;
 /// @param crashed whether the child exceeded its restart intensity, on this owner or on a previous owner that was
 ///     lost. See [PausedChildren]
 /// @param handedOver why the previous owner handed the child over; empty without a hand-over, or from release 0.1
+/// @param stateOrigin the [#began] of the older copy whose state the child has taken, see [Merges]
 @WireName("dev.pando.horde.Entry")
 record Entry(
         Payload key,
@@ -30,19 +32,30 @@ record Entry(
         ChildState state,
         Optional<Pid> pid,
         boolean crashed,
-        Optional<Arrival.Cause> handedOver) {
+        Optional<Arrival.Cause> handedOver,
+        Optional<Token> stateOrigin) {
 
     Entry(Payload key, Claim claim, long version, ChildSpec spec, ChildState state, Optional<Pid> pid) {
-        this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty());
+        this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty(), Optional.empty());
     }
 
     /// A later version of the record, with the same owner and [Claim].
     Entry changed(long later, ChildState to, Optional<Pid> process) {
-        return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver);
+        return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver, stateOrigin);
     }
 
     Entry with(ChildSpec other) {
-        return new Entry(key, claim, version, other, state, pid, crashed, handedOver);
+        return new Entry(key, claim, version, other, state, pid, crashed, handedOver, stateOrigin);
+    }
+
+    Entry withStateOrigin(Token origin) {
+        return new Entry(key, claim, version, spec, state, pid, crashed, handedOver, Optional.of(origin));
+    }
+
+    /// The first start or the failover with which this copy's state began. A failover begins a new state, so earlier
+    /// ones do not make a copy older.
+    Token began() {
+        return stateOrigin.orElse(claim.origin());
     }
 
     String id() {
@@ -100,7 +113,8 @@ record Entry(
 
     /// The record of this child after the loss of its node.
     Entry withoutOwner() {
-        return new Entry(key, claim, version, spec, ChildState.LOST_OWNER, Optional.empty(), crashed, handedOver);
+        return new Entry(
+                key, claim, version, spec, ChildState.LOST_OWNER, Optional.empty(), crashed, handedOver, stateOrigin);
     }
 
     /// Whether this record, which has just arrived, replaces the known one.

@@ -2,6 +2,7 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
+import dev.pando.core.Exported;
 import dev.pando.core.From;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
@@ -64,6 +65,8 @@ final class LocalChildren {
         Optional<Inheritance> inheritance = Optional.empty();
         /// The ids of the states that were merged into its initial state, see [Merges].
         List<Ref> merged = List.of();
+        /// Present if the initial state is that of an older copy.
+        Optional<Token> stateOrigin = Optional.empty();
         /// Whether the child has run before, here or on another node.
         boolean hasRun;
         /// When the child restarts ahead of its back-off if a caller is waiting for it.
@@ -105,6 +108,7 @@ final class LocalChildren {
         this.specs = specs;
         this.outages = outages;
         this.eventLog = eventLog;
+        merges.restartBy(this::restartWith);
     }
 
     private Local local(Payload key) {
@@ -222,7 +226,6 @@ final class LocalChildren {
             processes.put(pid, key);
             local.process = Optional.of(pid);
             merges.inherited(pid, local.merged);
-            local.merged = List.of();
             records.change(entry, ChildState.STARTING, Optional.of(pid));
         } catch (IllegalStateException e) {
             notStarted(entry, ExitReason.Other.of(String.valueOf(e.getMessage())));
@@ -244,7 +247,10 @@ final class LocalChildren {
         specs.started(entry.spec());
         countIfStateLost(entry);
         local.inheritance = Optional.empty();
-        Entry running = records.change(entry, ChildState.RUNNING, Optional.of(pid));
+        local.merged = List.of();
+        Entry started = local.stateOrigin.map(entry::withStateOrigin).orElse(entry);
+        local.stateOrigin = Optional.empty();
+        Entry running = records.change(started, ChildState.RUNNING, Optional.of(pid));
         adoptions.started(running);
         idle.watch(key, pid);
         answer(running);
@@ -374,7 +380,16 @@ final class LocalChildren {
         stop(entry, entry.pid().orElseThrow(), StopReasons.RELOAD);
     }
 
-    /// Whether a child is stopping only to reload its durable state or to passivate, and not permanently.
+    private void restartWith(Entry running, Exported state, Token began, List<Ref> merged) {
+        Local local = local(running.key());
+        local.inheritance = Optional.of(new Inheritance.Of(state));
+        local.stateOrigin = Optional.of(began);
+        local.merged = merged;
+        eventLog.add(Level.INFO, "restarts", running.id(), "it takes the state of an older copy");
+        reload(running);
+    }
+
+    /// Whether a child is stopping only to reload its state or to passivate, and not permanently.
     boolean mayRestart(Entry entry) {
         return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
     }

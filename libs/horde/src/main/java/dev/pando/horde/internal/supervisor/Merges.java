@@ -1,13 +1,18 @@
 package dev.pando.horde.internal.supervisor;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Exported;
 import dev.pando.core.HandOver;
+import dev.pando.core.Handoff;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
@@ -24,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /// After a conflict between copies of a child, delivers the states of the losing copies to the winning copy, which
@@ -32,6 +38,11 @@ import org.slf4j.event.Level;
 /// Delivery is at-least-once. The loser's node holds the state until the winner's node confirms the merge. If that
 /// node loses the child first, the state goes to the next owner. To drop duplicates, each state has an id, and the
 /// winner's node remembers the ids that its process has merged. This list moves with the child.
+///
+/// A first start wins against a copy that has failed over, see [Claim#beats]. That is right after a partition, whose
+/// failover came later. But a new node may start a child that has long run elsewhere. So without a `merge` of the user,
+/// such a winner restarts with the state of a loser that began earlier. It confirms that state at its next delivery,
+/// once the restart has succeeded.
 final class Merges {
 
     /// Begins the log line about a state that is lost.
@@ -48,6 +59,14 @@ final class Merges {
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
     /// The ids of the states that each local process has merged.
     private final Map<Pid, Set<Ref>> merged = new LinkedHashMap<>();
+
+    private @Nullable Restarter restarter;
+
+    /// Restarts a local child with the state of another copy. Calling `restore` in its running process would set up
+    /// its timers and subscriptions twice.
+    interface Restarter {
+        void restartWith(Entry running, Exported state, Token began, List<Ref> merged);
+    }
 
     private static final class Held {
         /// The record of the losing copy.
@@ -76,6 +95,10 @@ final class Merges {
         this.specs = specs;
         this.idle = idle;
         this.eventLog = eventLog;
+    }
+
+    void restartBy(Restarter children) {
+        restarter = children;
     }
 
     // ---- states that this node must deliver
@@ -110,10 +133,12 @@ final class Merges {
         if (states == null) {
             return;
         }
-        Optional<Entry> now = replica.get(key);
         states.removeIf(one -> replica.hasEnded(key, one.copy.claim()));
-        now.filter(entry -> entry.state() == ChildState.RUNNING)
-                .ifPresent(running -> states.removeIf(one -> pass(one, running)));
+        // One state may restart the child, so each looks at the current record.
+        states.removeIf(one -> replica.get(key)
+                .filter(entry -> entry.state() == ChildState.RUNNING)
+                .map(running -> pass(one, running))
+                .orElse(false));
         if (states.isEmpty()) {
             held.remove(key);
         }
@@ -125,9 +150,9 @@ final class Merges {
         if (idle.mayEnd(pid)) {
             return false;
         }
+        var receipt = new Receipt(one.id, one.contained, Self.pid(), Optional.of(one.copy.began()));
         if (node.isHere(pid)) {
-            merge(pid, one.id, one.state, one.contained);
-            return true;
+            return merge(running, one.state, receipt);
         }
         Optional<Pid> server = peers.on(pid.node());
         if (server.isEmpty() || one.sentFor.filter(running::equals).isPresent()) {
@@ -136,11 +161,12 @@ final class Merges {
         one.sentFor = Optional.of(running);
         try {
             boolean confirms = node.understands(pid.node(), Feature.MERGE_RECEIPTS);
-            Optional<Receipt> receipt =
-                    confirms ? Optional.of(new Receipt(one.id, one.contained, Self.pid())) : Optional.empty();
             Self.cast(
                     server.get(),
-                    new Merge(running.id(), ProcessAccess.get().readableBy(node, pid.node(), one.state), receipt));
+                    new Merge(
+                            running.id(),
+                            ProcessAccess.get().readableBy(node, pid.node(), one.state),
+                            Optional.of(receipt).filter(_ -> confirms)));
             return !confirms;
         } catch (WireException e) {
             eventLog.add(
@@ -222,20 +248,41 @@ final class Merges {
                                 merge.id(),
                                 misreading.get());
                     } else if (idle.mayEnd(pid)) {
-                        hold(known.get(), receipt.state(), merge.exported(), receipt.contained());
-                    } else {
-                        merge(pid, receipt.state(), merge.exported(), receipt.contained());
+                        Entry copy = receipt.began()
+                                .map(known.get()::withStateOrigin)
+                                .orElse(known.get());
+                        hold(copy, receipt.state(), merge.exported(), receipt.contained());
+                    } else if (!merge(known.get(), merge.exported(), receipt)) {
+                        return;
                     }
                     Self.cast(receipt.from(), new Merged(merge.id(), receipt.state()));
                 });
     }
 
-    private void merge(Pid pid, Ref id, Exported state, List<Ref> contained) {
+    /// @return `false` if the child restarts first
+    private boolean merge(Entry running, Exported state, Receipt receipt) {
+        Pid pid = running.pid().orElseThrow();
         Set<Ref> before = merged.computeIfAbsent(pid, _ -> new LinkedHashSet<>());
-        if (before.add(id)) {
+        if (!before.contains(receipt.state())) {
+            Optional<Token> earlier = receipt.began().filter(began -> began.compareTo(running.began()) < 0);
+            if (earlier.isPresent() && running.claim().takeOvers() == 0 && hasDefaultMerge(running)) {
+                List<Ref> ids = new ArrayList<>(receipt.contained());
+                ids.add(receipt.state());
+                requireNonNull(restarter).restartWith(running, state, earlier.get(), ids);
+                return false;
+            }
             HandOver.merge(node, pid, state);
         }
-        before.addAll(contained);
+        before.add(receipt.state());
+        before.addAll(receipt.contained());
+        return true;
+    }
+
+    private static boolean hasDefaultMerge(Entry child) {
+        Class<?> type = child.spec().behaviour().getClass();
+        return child.isHandoff()
+                && WireAccess.get().declaringClass(type, "merge", Object.class, Object.class, int.class)
+                        == Handoff.class;
     }
 
     /// Notes the ids of the states that were merged into a process's initial state.

@@ -9,7 +9,7 @@ public final class StopReasons {
     /// The child starts on another node.
     public static final ExitReason MOVE = ExitReason.shutdown("moved");
 
-    /// A durable child has to read its state again, see [FencedChildren].
+    /// A child has to restart with another state, see [FencedChildren] and [Merges].
     static final ExitReason RELOAD = ExitReason.shutdown("stale state");
 
     private StopReasons() {}

@@ -179,8 +179,9 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     /// @param state the id of the state
     /// @param contained other states that were merged into it
     /// @param from the server that holds the state until the confirmation
+    /// @param began see [Entry#began]; empty from release 0.6 or earlier
     @Requires(Feature.MERGE_RECEIPTS)
-    record Receipt(Ref state, List<Ref> contained, Pid from) {}
+    record Receipt(Ref state, List<Ref> contained, Pid from, Optional<Token> began) {}
 
     /// Answers a `Merge` that has a receipt: the running child has merged the state.
     @Requires(Feature.MERGE_RECEIPTS)
