@@ -11,23 +11,36 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Warns at the start of a distributed worker of what would fail at its first move, so that a test on one node shows
-/// it. A node logs each warning once for each class. Thread-safe.
+/// Warns of what a distributed worker would lose at its first move, so that a test on one node shows it.
+/// A node logs each warning once for each class. Thread-safe.
 final class HandoffWarnings {
 
     private static final Logger log = LoggerFactory.getLogger(Handoff.class);
 
     private final Set<Class<?>> stateChecked = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> restoreChecked = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> timersChecked = ConcurrentHashMap.newKeySet();
 
     /// Runs in a server whose `init` has just returned.
     void initialized(LocalProcess server, @Nullable Object state) {
-        boolean isWorker = server.parent()
-                .filter(parent -> parent.behaviour instanceof HandOver.NameArbiter)
-                .isPresent();
-        if (isWorker && server.behaviour instanceof Handoff.AsIs<?>) {
+        if (server.isWorker() && server.behaviour instanceof Handoff.AsIs<?>) {
             checkState(server, state);
             checkRestore(server);
+        }
+    }
+
+    /// Runs in a server that sets a timer for itself.
+    void timerSet(LocalProcess server) {
+        Class<?> type = server.behaviour.getClass();
+        if (!timersChecked.contains(type)
+                && server.isWorker()
+                && server.isInitialized()
+                && timersChecked.add(type)
+                && isDefault(type, "restore", Object.class, int.class)) {
+            log.warn(
+                    "{} sets a timer in a handler, and will lose it when it moves to another node. Keep the deadline in"
+                            + " the state, and override restore to set the timer to the remaining time",
+                    type.getName());
         }
     }
 

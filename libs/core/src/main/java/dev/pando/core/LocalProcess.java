@@ -103,6 +103,12 @@ final class LocalProcess extends ProcessExecution {
         return parentPid().map(node::here);
     }
 
+    /// Whether this is a child of a distributed supervisor.
+    boolean isWorker() {
+        return parent().filter(above -> above.behaviour instanceof HandOver.NameArbiter)
+                .isPresent();
+    }
+
     boolean isRoot() {
         return root;
     }
@@ -555,7 +561,19 @@ final class LocalProcess extends ProcessExecution {
 
     private Object fromTimer(Object message) {
         requireNonNull(message, "message");
+        warnOfTimer();
         return behaviour instanceof Handoff ? new TimerMessage(message) : message;
+    }
+
+    void idleAfter(Duration time) {
+        warnOfTimer();
+        idleUntil(node.deadline(time));
+    }
+
+    private void warnOfTimer() {
+        if (behaviour instanceof Handoff.AsIs) {
+            node.runner().handoffWarnings.timerSet(this);
+        }
     }
 
     /// Cancels the timers that the process has set for itself. Timers set by other processes still fire.

@@ -144,8 +144,7 @@ public final class Self {
 
     /// Delivers [Idle] to this server if no message arrives within `time` after this callback.
     public static void idleAfter(Duration time) {
-        LocalProcess self = process();
-        self.idleUntil(self.node.deadline(time));
+        process().idleAfter(time);
     }
 
     /// As [Node#multiCall].

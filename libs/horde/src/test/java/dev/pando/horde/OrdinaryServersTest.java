@@ -114,6 +114,7 @@ final class OrdinaryServersTest {
             if (Self.resource(AtomicBoolean.class).get()) {
                 throw new IllegalStateException("the device is off");
             }
+            Self.sendAfter(Duration.ofHours(1), new Add("expire"));
             return Step.noReply(state);
         }
     }
@@ -334,6 +335,9 @@ final class OrdinaryServersTest {
                                     Singleton.mayRunTwice(
                                             nodes.member("n1").cluster(), ChildSpec.of("only", new Room(0))))));
 
+            assertThat(logs.with("timer in a handler")).isEmpty();
+            nodes.runFor(Duration.ofSeconds(3));
+            assertThat(logs.with("Careless", "timer in a handler")).hasSize(1);
             assertThat(logs.with("Careless", "Name.text", "@Nullable")).hasSize(1);
             assertThat(logs.with("Careless", "timers", "public Name restore(Name state, int version)"))
                     .hasSize(1);
