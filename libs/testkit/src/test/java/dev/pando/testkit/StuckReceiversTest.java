@@ -79,6 +79,27 @@ final class StuckReceiversTest {
     }
 
     @Test
+    void processStaysSubscribedThroughABurstWhileItMakesProgress() {
+        onOneNode(cluster -> {
+            Topic<String> topic =
+                    Topics.start(cluster).topic("chat", String.class).backlogMax(10);
+            Subscription slow = topic.subscribe(Self.pid());
+            for (int i = 0; i < 100; i++) {
+                topic.publish("hello");
+            }
+
+            for (int i = 0; i < 20; i++) {
+                Self.sleep(Duration.ofSeconds(3));
+                Self.receive(String.class);
+            }
+            assertThat(slow.isOpen()).isTrue();
+
+            Self.sleep(Duration.ofSeconds(11));
+            assertThat(slow.isOpen()).isFalse();
+        });
+    }
+
+    @Test
     void memoryLimitClosesAStuckProcessAtOnce() {
         onOneNode(cluster -> {
             Topic<String> topic = Topics.start(cluster).topic("chat", String.class);

@@ -41,6 +41,9 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
     /// Whether the backlog exceeds its limit now.
     abstract boolean isBehind();
 
+    /// A subscriber may stay behind for as long as this number keeps changing.
+    abstract int progress();
+
     /// Runs the action for a gap, as [#offer] delivers a message.
     abstract void gap(Runnable action, List<Runnable> ready);
 

@@ -23,6 +23,8 @@ final class BacklogLimit {
     private final int messagesMax;
     private int messages;
     private long bytes;
+    /// The subscriber's progress when the timer was set.
+    private int progress;
     /// Set while the backlog exceeds its limit.
     private Scheduler.@Nullable Timer burst;
 
@@ -39,14 +41,17 @@ final class BacklogLimit {
         messages++;
         bytes += size + OVERHEAD_BYTES;
         if (burst == null && isExceeded()) {
-            Host host = subscription.broker.node().host();
-            // On a worker, because closing may wait for a lock and the timer thread must not.
-            burst = host.scheduler()
-                    .at(
-                            host.clock().nanos() + BURST_TIMEOUT.toNanos(),
-                            () -> subscription.runLater(this::burstTimedOut));
+            startTimer();
         }
         return true;
+    }
+
+    private void startTimer() {
+        progress = subscription.progress();
+        Host host = subscription.broker.node().host();
+        // On a worker, because closing may wait for a lock and the timer thread must not.
+        burst = host.scheduler()
+                .at(host.clock().nanos() + BURST_TIMEOUT.toNanos(), () -> subscription.runLater(this::burstTimedOut));
     }
 
     void remove(int size) {
@@ -69,9 +74,17 @@ final class BacklogLimit {
     }
 
     private void burstTimedOut() {
-        if (subscription.isBehind()) {
-            subscription.closeAsTooSlow("more than " + messagesMax + " messages have been waiting for "
-                    + BURST_TIMEOUT.toSeconds() + " s; see Topic.backlogMax");
+        synchronized (subscription) {
+            if (!subscription.isOpen() || !subscription.isBehind()) {
+                return;
+            }
+            if (subscription.progress() != progress) {
+                endBurst();
+                startTimer();
+                return;
+            }
         }
+        subscription.closeAsTooSlow("more than " + messagesMax + " messages have been waiting for "
+                + BURST_TIMEOUT.toSeconds() + " s; see Topic.backlogMax");
     }
 }

@@ -73,6 +73,12 @@ final class CallbackSubscription<T> extends AbstractSubscription implements Runn
         return limit.isExceeded();
     }
 
+    /// A callback usually writes to a client, which had better reconnect than get old messages.
+    @Override
+    int progress() {
+        return 0;
+    }
+
     @Override
     void overflow() {
         closeAsTooSlow(BacklogLimit.OUT_OF_MEMORY);

@@ -84,6 +84,11 @@ final class ProcessSubscription extends AbstractSubscription {
     }
 
     @Override
+    int progress() {
+        return ProcessAccess.get().mailbox(broker.node(), process).taken();
+    }
+
+    @Override
     void overflow() {
         closeAsTooSlow(requireNonNull(overflowed));
     }

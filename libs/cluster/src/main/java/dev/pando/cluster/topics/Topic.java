@@ -91,6 +91,7 @@ public final class Topic<T> {
     ///
     /// A subscription closes with `Overloaded` when more messages than this have been waiting for 5 seconds, or at
     /// once when 64 MB of serialized messages wait. So a slow subscriber never misses a message without notice.
+    /// A subscribed process may exceed the number for as long as it takes a message every 5 seconds.
     ///
     /// @throws IllegalArgumentException if the limit is not positive
     public Topic<T> backlogMax(int messages) {
