@@ -150,6 +150,12 @@ final class Answers {
         return cache.entries().stream().anyMatch(entry -> entry.isOpen() && entry.request.mayComeAgain(now));
     }
 
+    /// As [#areOwed], for one request.
+    boolean isOwed(Request request) {
+        ReplyCache.Entry entry = entry(request.id());
+        return entry != null && entry.isOpen() && entry.request.mayComeAgain(now());
+    }
+
     /// The cached answers, for the server that replaces this one after a move. That server keeps only the last
     /// ones, as [AnswerRetention#RECENT], so the answers that have this retention now are exported last. A pending
     /// answer becomes the failure [#ABANDONED].

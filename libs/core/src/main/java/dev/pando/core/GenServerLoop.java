@@ -409,6 +409,12 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
+    void linked(Pid other, Request request) {
+        if (transfer != null) {
+            transfer.linkedWork().add(other, request, answers);
+        }
+    }
+
     /// The process that has replaced this server. Any thread may call this.
     Optional<Pid> successor() {
         return Optional.ofNullable(transfer == null ? null : transfer.successor);

@@ -22,15 +22,15 @@ public final class HandOver {
 
         /// Exports the state, and holds the mailbox back.
         ///
-        /// @param when empty to export as [Export#AFTER_REPLIES] does, but without serializing
+        /// @param when empty to export after the mailbox and all replies, without serializing
         record Suspend(Ref id, Pid asking, Optional<Export> when) implements Order {
 
             boolean isUrgent() {
-                return when.isPresent() && when.get() != Export.AFTER_REPLIES;
+                return when.isPresent() && when.get().turn() != Export.Turn.AFTER_MAILBOX;
             }
 
             boolean isBeforeStop() {
-                return when.isPresent() && when.get() == Export.BEFORE_STOP;
+                return when.isPresent() && when.get().turn() == Export.Turn.BEFORE_STOP;
             }
         }
 

@@ -19,8 +19,9 @@ package dev.pando.core;
 /// The runtime exports the state between two messages. From then on the process handles no message. Later messages
 /// go to its successor. If the move fails, the process handles them itself.
 ///
-/// A move waits up to 2 seconds for the server's mailbox and its deferred replies. A call that is still unanswered
-/// then fails with an [ExitReason.Other], and its request never runs again.
+/// A move waits for the server's deferred replies: by default 5 seconds, and up to 15 while a process lives that the
+/// call's handler has linked. A call that is still unanswered then fails with an [ExitReason.Other], and its request
+/// never runs again.
 ///
 /// The move transfers only the state and the answers to requests with an id ([Node#callOnce]). The successor can
 /// change the state's lists, sets and maps. Set up names, subscriptions, links, monitors and timers again in

@@ -344,6 +344,14 @@ final class LocalProcess extends ProcessExecution {
         return true;
     }
 
+    /// Notes a link that this process has made itself, see [LinkedWork], and returns the other process.
+    Pid linked(Pid other) {
+        if (current != null && loop instanceof GenServerLoop<?, ?> server) {
+            server.linked(other, current);
+        }
+        return other;
+    }
+
     /// Removes a link; `false` when there is none, or the process has ended.
     synchronized boolean removeLink(Pid other) {
         if (ended != null) {
@@ -466,6 +474,10 @@ final class LocalProcess extends ProcessExecution {
             makeRelations().addOpen(request);
         }
         return ended == null;
+    }
+
+    synchronized boolean isOpen(Request request) {
+        return relations != null && relations.isOpen(request);
     }
 
     synchronized boolean hasOpen() {

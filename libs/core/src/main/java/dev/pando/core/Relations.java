@@ -148,6 +148,10 @@ final class Relations {
         }
     }
 
+    boolean isOpen(Request request) {
+        return open != null && open.contains(request);
+    }
+
     boolean hasOpen() {
         return open != null && !open.isEmpty();
     }

@@ -169,7 +169,7 @@ public final class Self {
     /// Starts a plain process, and links it to this one before it runs.
     public static Pid spawnLink(ProcessBody body) {
         LocalProcess self = process();
-        return self.node.starter().launch(Launch.child(self, body));
+        return self.linked(self.node.starter().launch(Launch.child(self, body)));
     }
 
     /// Starts a plain process, and monitors it from before it runs.
@@ -197,7 +197,7 @@ public final class Self {
         requireNonNull(behaviour, "behaviour");
         requireNonNull(timeout, "timeout");
         LocalProcess self = process();
-        return self.node.remoteStarts().spawnLink(self, on, behaviour, timeout);
+        return self.linked(self.node.remoteStarts().spawnLink(self, on, behaviour, timeout));
     }
 
     /// As [#spawnLink(NodeName, Behaviour)], with a monitor instead of the link.
@@ -237,7 +237,8 @@ public final class Self {
     /// @throws IllegalStateException when the name is taken
     public static Pid startLink(Behaviour behaviour, Optional<Name> name) {
         LocalProcess self = process();
-        return self.node.starter().start(Launch.child(self, behaviour).name(name.orElse(null)));
+        return self.linked(
+                self.node.starter().start(Launch.child(self, behaviour).name(name.orElse(null))));
     }
 
     /// As [#startLink(Behaviour)], under a registry key; see [Node#startVia].
@@ -258,7 +259,7 @@ public final class Self {
     public static Pid launch(
             Behaviour behaviour, Optional<Name> name, Optional<Held> held, Optional<Inheritance> inheritance) {
         LocalProcess self = process();
-        return self.node
+        return self.linked(self.node
                 .starter()
                 .launch(Launch.child(self, behaviour)
                         .name(name.orElse(null))
@@ -266,7 +267,7 @@ public final class Self {
                         .inheritance(inheritance
                                 .filter(_ -> behaviour instanceof Handoff)
                                 .orElse(null))
-                        .andTell());
+                        .andTell()));
     }
 
     /// A key and the token under which a process holds it.
@@ -278,6 +279,7 @@ public final class Self {
     public static void link(Pid other) {
         LocalProcess self = process();
         self.node.signals().link(self, other);
+        self.linked(other);
     }
 
     /// Removes the link. It delivers no exit signal after this returns, but an [Exit] may be in the mailbox

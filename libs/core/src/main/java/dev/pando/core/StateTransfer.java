@@ -1,5 +1,6 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Payload;
@@ -28,6 +29,8 @@ final class StateTransfer<S> {
     /// Set once the server has moved. Any thread may read it.
     volatile @Nullable Pid successor;
 
+    private @Nullable LinkedWork linkedWork;
+
     @SuppressWarnings("unchecked") // a mismatch of the types fails when the state is passed
     StateTransfer(Handoff<?, ?> handoff, LocalProcess self) {
         this.self = self;
@@ -35,9 +38,15 @@ final class StateTransfer<S> {
         this.broadcasts = new BroadcastFilter(self);
     }
 
+    LinkedWork linkedWork() {
+        LinkedWork made = linkedWork == null ? new LinkedWork(self) : linkedWork;
+        linkedWork = made;
+        return made;
+    }
+
     HandOver.Outcome export(HandOver.Order.Suspend order, S state, @Nullable Answers answers) {
-        if (!order.isUrgent() && (self.hasOpen() || (answers != null && answers.areOwed()))) {
-            return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has calls open", 0));
+        if (mustWait(order, answers)) {
+            return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has unfinished work", 0));
         }
         try {
             Object exported = handoff.export(state);
@@ -51,6 +60,21 @@ final class StateTransfer<S> {
             log.debug("{} could not export its state", self, e);
             return new HandOver.Outcome.Refused(Node.reasonOf(e));
         }
+    }
+
+    private boolean mustWait(HandOver.Order.Suspend order, @Nullable Answers answers) {
+        boolean owesReplies = self.hasOpen() || (answers != null && answers.areOwed());
+        ProcessAccess.Export when = order.when().orElse(null);
+        if (when == null) {
+            return owesReplies;
+        }
+        long now = self.node.host().clock().nanos();
+        if (owesReplies && now - when.repliesUntilNanos() < 0) {
+            return true;
+        }
+        return now - when.workUntilNanos() < 0
+                && ((linkedWork != null && linkedWork.isRunning(answers))
+                        || (order.isUrgent() && !Suspension.canForwardMailbox(self)));
     }
 
     private Exported pack(Object state, List<Exported.Answered> given) {

@@ -112,9 +112,43 @@ final class Suspension<S> {
         }
     }
 
+    /// Whether a move may overtake the waiting messages without losing one.
+    static boolean canForwardMailbox(LocalProcess server) {
+        List<Object> items = new ArrayList<>();
+        server.mailbox.forEach(items::add);
+        return items.stream()
+                .skip(server.mailbox.taken().isPresent() ? 1 : 0)
+                .allMatch(item -> canForward(server.node, item));
+    }
+
+    private static boolean canForward(Node node, Object item) {
+        return switch (item) {
+            case Traced traced -> canForward(node, traced.item());
+            case Request _, HandOver.Order _, Passivation.Order _, TimerMessage _, ProcessAccess.Broadcast _ -> true;
+            case Down _, Exit _, Initialized _ -> false;
+            default -> isSerializable(node, item);
+        };
+    }
+
+    private static boolean isSerializable(Node node, Object message) {
+        try {
+            var _ = node.encode(message);
+            return true;
+        } catch (WireException _) {
+            return false;
+        }
+    }
+
+    /// Pando's own notices are not serializable. They concern subscriptions of the old process, which the successor
+    /// makes anew.
+    private boolean isOfRuntime(Notice notice) {
+        return notice.getClass().getName().startsWith("dev.pando.") && !isSerializable(self.node, notice);
+    }
+
     private void forward(Pid next, Object item) {
         switch (item) {
             case Request request -> self.node.calls().fail(request, new ExitReason.Moved(next));
+            case Notice notice when !isOfRuntime(notice) -> send(next, notice);
             case Signal _, HandOver.Order _, TimerMessage _ -> {}
             case ProcessAccess.Broadcast broadcast
             when self.node.understands(next.node(), Feature.PACKED_STATES) ->

@@ -411,7 +411,7 @@ public final class DistributedSupervisor implements Supervisable {
                 throw new ExitException(new ExitReason.Timeout(timeout));
             }
             SupervisorProtocol.Moved outcome =
-                    node.call(server.on(ownerOf(id)), new SupervisorProtocol.Move(id, to), left);
+                    node.call(server.on(ownerOf(id)), new SupervisorProtocol.Move(id, to, Optional.of(left)), left);
             if (outcome != SupervisorProtocol.Moved.ELSEWHERE) {
                 return outcome == SupervisorProtocol.Moved.DONE;
             }
@@ -491,7 +491,7 @@ public final class DistributedSupervisor implements Supervisable {
     /// @return how many children are left on this node
     /// @throws ExitException with `Timeout` if the drain takes longer. The children keep moving.
     public int drain(Duration timeout) {
-        return node.call(server, new SupervisorProtocol.Leave(false), timeout);
+        return node.call(server, new SupervisorProtocol.Leave(false, Optional.of(timeout)), timeout);
     }
 
     /// Lets this node take children again after [#drain]. Children that have moved stay where they are, unless

@@ -130,14 +130,14 @@ final class OrdinaryServersTest {
     }
 
     @Test
-    void deferredReplyFailsAfterTwoSecondsAndNeverRunsAgain() {
+    void deferredReplyFailsAfterAQuarterOfTheDrainAndNeverRunsAgain() {
         start(2, DEFAULTS);
         roomOn("n1", "a", 0);
         var waiting = on("n2", () -> router("n2").callAsync("a", new Await(), TIMEOUT));
         Runnable once = () -> on("n2", () -> router("n2").callOnce("key", "a", new Await(), Duration.ofSeconds(1)));
         assertThatThrownBy(once::run).hasMessageContaining("Timeout");
 
-        assertThat(timed(() -> nodes.shutDown("n1"))).isBetween(Duration.ofSeconds(2), Duration.ofSeconds(3));
+        assertThat(timed(() -> nodes.shutDown("n1"))).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(6));
 
         nodes.runFor(Duration.ofSeconds(1));
         assertThat(waiting.exceptionNow()).hasMessageContaining("deferred reply");

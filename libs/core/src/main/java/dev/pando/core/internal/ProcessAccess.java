@@ -17,15 +17,33 @@ import org.jspecify.annotations.Nullable;
 /// its public API. [Node] registers it when it is initialized.
 public abstract class ProcessAccess {
 
-    /// When a server exports its state.
-    public enum Export {
-        /// After the messages in its mailbox. It refuses with `Overloaded` while it owes deferred replies.
-        AFTER_REPLIES,
-        /// After its current message. The calls that it has not answered fail once it has moved.
-        AT_ONCE,
-        /// As [#AT_ONCE], for a server that is about to be stopped. It keeps its names, because releasing one can
-        /// block.
-        BEFORE_STOP
+    /// When a server exports its state. It refuses with `Overloaded` while it has a reason to wait. The calls that
+    /// it has not answered fail once it has moved.
+    ///
+    /// @param repliesUntilNanos until then it waits for any deferred reply
+    /// @param workUntilNanos until then it waits for a reply on which a linked process works, and overtakes no
+    ///     message that cannot be forwarded
+    public record Export(Turn turn, long repliesUntilNanos, long workUntilNanos) {
+
+        /// The place of the export among the server's messages.
+        public enum Turn {
+            AFTER_MAILBOX,
+            /// After its current message.
+            NEXT,
+            /// As [#NEXT], for a server that is about to be stopped. It keeps its names, because releasing one can
+            /// block.
+            BEFORE_STOP
+        }
+
+        public static Export afterAllReplies(Node node, Turn turn) {
+            long never = node.host().clock().nanos() + Node.FOREVER.toNanos();
+            return new Export(turn, never, never);
+        }
+
+        public static Export withoutWaiting(Node node, Turn turn) {
+            long now = node.host().clock().nanos();
+            return new Export(turn, now, now);
+        }
     }
 
     /// A message of a topic or group. A [dev.pando.core.Dispatchers.Dispatcher] gets it as it was sent, and a

@@ -5,11 +5,13 @@ import dev.pando.core.Exported;
 import dev.pando.core.HandOver;
 import dev.pando.core.Handoff;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.GroupedLog;
@@ -33,9 +35,10 @@ final class ConflictLosers {
     private final Map<Pid, Copy> copies = new LinkedHashMap<>();
 
     /// @param contained the ids of other copies' states that were merged into this copy
-    private record Copy(Entry entry, ExitReason reason, List<Ref> contained) {}
+    /// @param mayHurry whether the next timeout only ends the wait for its mailbox and its replies
+    private record Copy(Entry entry, ExitReason reason, List<Ref> contained, boolean mayHurry) {}
 
-    /// @param timeout how long a copy may take to export its state
+    /// @param timeout how long a copy may work off its mailbox and its replies, and then take to export its state
     ConflictLosers(Node node, Merges merges, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.merges = merges;
@@ -59,17 +62,22 @@ final class ConflictLosers {
                     end(pid, reason, mine.spec().shutdown());
                     merges.hold(mine, state.id(), state.state(), contained);
                 },
-                () -> askForState(mine, pid, reason, contained));
+                () -> askForState(mine, pid, reason, contained, holder.node()));
     }
 
-    private void askForState(Entry mine, Pid pid, ExitReason reason, List<Ref> contained) {
+    private void askForState(Entry mine, Pid pid, ExitReason reason, List<Ref> contained, NodeName winner) {
         if (!(mine.spec().behaviour() instanceof Handoff) || mine.state() == ChildState.STARTING) {
             end(pid, reason, mine.spec().shutdown());
             return;
         }
-        copies.put(pid, new Copy(mine, reason, contained));
-        ProcessAccess.get().suspend(node, pid, node.newRef(), Self.pid(), Export.AFTER_REPLIES);
+        // Release 0.5 would handle an unanswered call again.
+        copies.put(pid, new Copy(mine, reason, contained, node.understands(winner, Feature.PACKED_STATES)));
+        suspend(pid, Export.afterAllReplies(node, Export.Turn.AFTER_MAILBOX));
         Self.sendAfter(timeout, new SupervisorProtocol.ExportOverdue(pid));
+    }
+
+    private void suspend(Pid pid, Export when) {
+        ProcessAccess.get().suspend(node, pid, node.newRef(), Self.pid(), when);
     }
 
     boolean isIdle() {
@@ -101,13 +109,20 @@ final class ConflictLosers {
 
     void exportAgain(Pid pid) {
         if (copies.containsKey(pid)) {
-            ProcessAccess.get().suspend(node, pid, node.newRef(), Self.pid(), Export.AFTER_REPLIES);
+            suspend(pid, Export.afterAllReplies(node, Export.Turn.AFTER_MAILBOX));
         }
     }
 
-    /// Ends a copy that did not export its state in time.
+    /// Hurries a copy that has not exported its state in time, and ends it the next time.
     void overdue(Pid pid) {
-        giveUp(pid, new ExitReason.Timeout(timeout));
+        Copy copy = copies.get(pid);
+        if (copy != null && copy.mayHurry()) {
+            copies.put(pid, new Copy(copy.entry(), copy.reason(), copy.contained(), false));
+            suspend(pid, Export.withoutWaiting(node, Export.Turn.BEFORE_STOP));
+            Self.sendAfter(timeout, new SupervisorProtocol.ExportOverdue(pid));
+        } else {
+            giveUp(pid, new ExitReason.Timeout(timeout));
+        }
     }
 
     private void giveUp(Pid pid, ExitReason reason) {

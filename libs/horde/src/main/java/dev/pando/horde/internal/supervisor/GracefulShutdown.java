@@ -80,16 +80,16 @@ final class GracefulShutdown {
     /// Starts to move all children to other nodes.
     ///
     /// @param from receives the number of children that are left at the end
-    void begin(From<Integer> from) {
+    void begin(From<Integer> from, Optional<Duration> timeout) {
         waiting.add(from);
-        begin(false);
+        begin(false, timeout);
     }
 
     void begin(NodeDrains drain) {
         drains.add(drain);
         hasNodeDrained |= !drain.isFinal();
         // A node that an operator has drained stays empty.
-        begin(!drain.isFinal() && (!peers.isLeaving() || peers.isLastResort()));
+        begin(!drain.isFinal() && (!peers.isLeaving() || peers.isLastResort()), Optional.empty());
     }
 
     /// See [ChildDirectory#standIns].
@@ -97,10 +97,12 @@ final class GracefulShutdown {
         return hasNodeDrained ? peers.remaining() : List.of();
     }
 
-    private void begin(boolean isLastResort) {
+    private void begin(boolean isLastResort, Optional<Duration> callerTimeout) {
         peers.leave(isLastResort);
         hadStates |= records.mine().stream().anyMatch(Entry::isHandoff);
-        records.mine().stream().filter(Entry::mayLeave).forEach(entry -> moves.want(entry.key(), Optional.empty()));
+        records.mine().stream()
+                .filter(Entry::mayLeave)
+                .forEach(entry -> moves.want(entry.key(), Optional.empty(), callerTimeout));
         moves.advance();
     }
 

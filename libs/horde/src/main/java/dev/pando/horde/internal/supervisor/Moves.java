@@ -1,5 +1,7 @@
 package dev.pando.horde.internal.supervisor;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.BackOff;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
@@ -46,15 +48,14 @@ import org.slf4j.event.Level;
 /// If the other node refuses or does not answer, the child resumes here. A node that is shutting down offers the
 /// same state to the next node instead. It drops the state only if no node accepts it.
 ///
-/// A child gets [#EXPORT_WAIT] to work off its mailbox and to send its deferred replies. Then it is suspended after
-/// its current message. [MoveSlots] limits how many moves begin at once.
+/// [MoveWaits] limits how long a child may work off its mailbox and send its deferred replies.
+/// [MoveSlots] limits how many moves begin at once.
 ///
 /// **Invariant.** The former owner's [Claim] wins until that owner gives it up. If the confirmation is lost and
 /// both nodes run the child, the copy on this node wins, as after a partition.
 final class Moves {
 
     private static final String LOST = "has lost the state of";
-    private static final Duration EXPORT_WAIT = Duration.ofSeconds(2);
     /// The back-off between two requests to a child that owes deferred replies.
     private static final BackOff EXPORT_RETRY = new BackOff(Duration.ofMillis(10), Duration.ofMillis(500));
     /// The back-off between two rounds of offering a child to all nodes.
@@ -64,7 +65,7 @@ final class Moves {
     /// Outside of a drain, a move aborts at its timeout. So slow moves must not pile up at their target.
     private static final int OPEN_WITHOUT_DRAIN_MAX = 256;
 
-    /// Timer: the children of a batch have had their [#EXPORT_WAIT].
+    /// Timer: the children of a batch have had their time for their mailboxes.
     record ExportsDue(List<ExportDue> exports) implements Notice {}
 
     record ExportDue(Payload key, long step) {}
@@ -114,13 +115,14 @@ final class Moves {
     private final Duration timeout;
     private final GroupedLog eventLog;
     private final Map<Payload, Move> open = new LinkedHashMap<>();
-    private final Deque<Wish> queue = new ArrayDeque<>();
-    private final Set<Payload> queued = new LinkedHashSet<>();
+    private final Deque<Payload> queue = new ArrayDeque<>();
+    private final Map<Payload, Wish> queued = new LinkedHashMap<>();
     /// Moves that must wait because the child has only just arrived here, see [Context#isHeldByFormer].
-    private final Map<Payload, Wish> early = new LinkedHashMap<>();
+    private final Set<Payload> early = new LinkedHashSet<>();
     private final Map<Payload, List<Runnable>> afterwards = new LinkedHashMap<>();
     /// Knows a move by the id of its suspension.
     private final MoveSlots slots;
+    private final MoveWaits waits;
     /// The moves whose wait is over, and that need a slot again.
     private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
@@ -128,7 +130,13 @@ final class Moves {
 
     private long steps;
 
-    private record Wish(Payload key, Optional<NodeName> to) {}
+    /// @param ifBusy present if the move gives up no reply; runs instead
+    private record Wish(Optional<NodeName> to, long repliesUntilNanos, Optional<Runnable> ifBusy) {
+
+        boolean isOptional() {
+            return ifBusy.isPresent();
+        }
+    }
 
     private enum Phase {
         /// The child is asked for its state, and then handles no more messages.
@@ -143,8 +151,9 @@ final class Moves {
         final Payload key;
         final Token token;
         final Optional<Pid> pid;
-        final Arrival.Cause cause;
+        final long begunNanos;
         final Ref suspension;
+        Wish wish;
         /// The server that is asked to adopt the child.
         Pid target;
         /// The nodes that have refused the child in this round.
@@ -154,6 +163,12 @@ final class Moves {
 
         int rounds;
         int exportRefusals;
+        Export.Turn turn = Export.Turn.AFTER_MAILBOX;
+        /// Whether the child will be asked again. It may refuse one request twice.
+        boolean isRetryScheduled;
+        /// Whether the child has refused since the move's timeout was set, and so does not hang.
+        boolean hasAnswered;
+
         Phase phase;
         /// Identifies the current phase, so that late messages from an earlier phase are ignored.
         long step;
@@ -161,8 +176,9 @@ final class Moves {
         /// Whether the child's process has ended during the move.
         boolean ended;
 
-        Move(Entry entry, Pid target, Arrival.Cause cause, Ref suspension, Phase phase) {
-            this.cause = cause;
+        Move(Entry entry, Pid target, Wish wish, long begunNanos, Ref suspension, Phase phase) {
+            this.wish = wish;
+            this.begunNanos = begunNanos;
             this.suspension = suspension;
             this.key = entry.key();
             this.target = target;
@@ -172,10 +188,11 @@ final class Moves {
         }
     }
 
-    Moves(Node node, Context context, MoveSlots slots, Duration timeout, GroupedLog eventLog) {
+    Moves(Node node, Context context, MoveSlots slots, MoveWaits waits, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.context = context;
         this.slots = slots;
+        this.waits = waits;
         this.timeout = timeout;
         this.eventLog = eventLog;
     }
@@ -183,19 +200,48 @@ final class Moves {
     /// Queues a child for its move.
     ///
     /// @param to the target node; empty to let the placement choose
-    void want(Payload key, Optional<NodeName> to) {
+    /// @param callerTimeout how long a caller waits for the move
+    void want(Payload key, Optional<NodeName> to, Optional<Duration> callerTimeout) {
+        add(key, new Wish(to, waits.repliesUntil(callerTimeout), Optional.empty()));
+    }
+
+    /// As [#want], for a move that is not worth a failed call.
+    ///
+    /// @param ifBusy runs if the child stays for that reason
+    void wantUnlessBusy(Payload key, Optional<NodeName> to, Runnable ifBusy) {
+        if (!context.isLeaving()) {
+            add(key, new Wish(to, waits.repliesUntil(Optional.empty()), Optional.of(ifBusy)));
+        }
+    }
+
+    private void add(Payload key, Wish wish) {
         if (isIdle()) {
             slots.resetWindow();
         }
-        if (!open.containsKey(key) && queued.add(key)) {
-            queue.add(new Wish(key, to));
+        Move move = open.get(key);
+        Wish known = move == null ? queued.get(key) : move.wish;
+        if (known != null && (wish.isOptional() || !known.isOptional())) {
+            return;
         }
+        if (move == null) {
+            if (queued.put(key, wish) == null) {
+                queue.add(key);
+            }
+        } else if (move.phase == Phase.SUSPENDING) {
+            move.wish = wish;
+            wish.to().flatMap(context::server).ifPresent(target -> move.target = target);
+        }
+    }
+
+    /// @param drain the time that is left for all moves
+    void nodeStops(Duration drain) {
+        waits.nodeStops(drain);
     }
 
     /// Queues a child for a move if this node is draining and the child may move.
     void wantIfLeaving(Entry entry) {
         if (context.isLeaving() && entry.mayLeave()) {
-            want(entry.key(), Optional.empty());
+            want(entry.key(), Optional.empty(), Optional.empty());
             advance();
         }
     }
@@ -203,7 +249,7 @@ final class Moves {
     /// Begins the next moves, up to the limit of concurrent moves.
     void advance() {
         while (slots.hasFree() && !exportsDue.isEmpty()) {
-            exportAtOnce(exportsDue.remove());
+            suspendWithSlot(exportsDue.remove());
         }
         if (queue.isEmpty() || !slots.admitsBatch(queue.size())) {
             return;
@@ -212,14 +258,14 @@ final class Moves {
         while (!queue.isEmpty()
                 && (context.isLeaving() || open.size() < OPEN_WITHOUT_DRAIN_MAX)
                 && slots.tryBegin(queue.size())) {
-            Wish wish = queue.remove();
-            Optional<Entry> entry = context.mine(wish.key());
+            Payload key = queue.remove();
+            Optional<Entry> entry = context.mine(key);
             if (entry.filter(context::isHeldByFormer).isPresent()) {
-                early.put(wish.key(), wish);
+                early.add(key);
                 continue;
             }
-            queued.remove(wish.key());
-            entry.flatMap(child -> begin(child, wish.to())).ifPresentOrElse(batch::add, () -> over(wish.key()));
+            Wish wish = requireNonNull(queued.remove(key));
+            entry.flatMap(child -> begin(child, wish)).ifPresentOrElse(batch::add, () -> over(key));
         }
         if (!batch.isEmpty()) {
             startTimers(batch);
@@ -233,7 +279,7 @@ final class Moves {
                 .map(move -> new ExportDue(move.key, move.step))
                 .toList();
         if (!exports.isEmpty()) {
-            Self.sendAfter(EXPORT_WAIT, new ExportsDue(exports));
+            Self.sendAfter(waits.mailbox(), new ExportsDue(exports));
         }
     }
 
@@ -264,7 +310,7 @@ final class Moves {
 
     /// Begins the moves that had to wait for a former owner or a target. Called after each update from a peer.
     void advanceAfterUpdate() {
-        queue.addAll(early.values());
+        queue.addAll(early);
         early.clear();
         advance();
     }
@@ -279,7 +325,7 @@ final class Moves {
 
     /// Runs an action once a child is no longer moving.
     void afterwards(Payload key, Runnable what) {
-        if (open.containsKey(key) || queued.contains(key)) {
+        if (open.containsKey(key) || queued.containsKey(key)) {
             afterwards.computeIfAbsent(key, _ -> new ArrayList<>()).add(what);
         } else {
             what.run();
@@ -287,7 +333,8 @@ final class Moves {
     }
 
     /// @return the move; empty if no node takes the child, or its state allows no move
-    private Optional<Move> begin(Entry entry, Optional<NodeName> to) {
+    private Optional<Move> begin(Entry entry, Wish wish) {
+        Optional<NodeName> to = wish.to();
         Optional<Pid> target = to.flatMap(context::server);
         if (to.isEmpty() || context.isLeaving()) {
             target = target.or(() -> another(entry, Set.of()));
@@ -298,14 +345,14 @@ final class Moves {
         boolean stateful = entry.spec().behaviour() instanceof Handoff && entry.state() == ChildState.RUNNING;
         boolean running = entry.state() == ChildState.RUNNING;
         Phase phase = stateful ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
-        Move move = new Move(entry, target.get(), cause(to), node.newRef(), phase);
+        Move move = new Move(entry, target.get(), wish, node.host().clock().nanos(), node.newRef(), phase);
         move.inheritance = context.inheritance(entry.key());
         open.put(entry.key(), move);
         slots.take(move.suspension, move.target);
         Entry leaving = context.change(entry, ChildState.HANDING_OVER, stateful ? entry.pid() : Optional.empty());
         enter(move, phase);
         switch (phase) {
-            case SUSPENDING -> suspend(move, Export.AFTER_REPLIES);
+            case SUSPENDING -> suspend(move);
             case STOPPING -> stop(entry.spec(), move.pid.orElseThrow());
             case ADOPTING -> send(leaving, move);
         }
@@ -327,8 +374,13 @@ final class Moves {
         move.phase = phase;
         move.step = ++steps;
         if (phase != Phase.STOPPING && !context.isLeaving()) {
-            Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
+            startTimeout(move);
         }
+    }
+
+    private void startTimeout(Move move) {
+        move.hasAnswered = false;
+        Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
     }
 
     private static void stop(ChildSpec spec, Pid pid) {
@@ -341,27 +393,42 @@ final class Moves {
         return state == ChildState.RUNNING || state == ChildState.PENDING;
     }
 
-    private void suspend(Move move, Export when) {
+    private void suspend(Move move) {
+        Export when = mayAbandonReplies(move) ? export(move) : Export.afterAllReplies(node, move.turn);
         ProcessAccess.get().suspend(node, move.pid.orElseThrow(), move.suspension, Self.pid(), when);
     }
 
-    void exportsDue(ExportsDue due) {
-        exportsDue.addAll(due.exports());
+    private Export export(Move move) {
+        return waits.export(move.turn, move.begunNanos, move.wish.repliesUntilNanos());
+    }
+
+    /// A target of release 0.5 would handle an unanswered call again.
+    private boolean mayAbandonReplies(Move move) {
+        NodeName target = move.target.node();
+        return !move.wish.isOptional()
+                && (node.understands(target, Feature.PACKED_STATES)
+                        || context.server(target).isEmpty());
+    }
+
+    void exportsDue(ExportsDue batch) {
+        for (ExportDue due : batch.exports()) {
+            Move move = open.get(due.key());
+            if (move != null && move.step == due.step()) {
+                move.turn = Export.Turn.NEXT;
+                if (!move.isRetryScheduled) {
+                    exportsDue.add(due);
+                }
+            }
+        }
         advance();
     }
 
-    /// Ends the wait for a child, unless its target runs release 0.5, which would handle an unanswered call again.
-    private void exportAtOnce(ExportDue due) {
+    private void suspendWithSlot(ExportDue due) {
         Move move = open.get(due.key());
-        if (move == null || move.step != due.step()) {
-            return;
-        }
-        NodeName target = move.target.node();
-        if (node.understands(target, Feature.PACKED_STATES)
-                || context.server(target).isEmpty()) {
+        if (move != null && move.step == due.step()) {
             slots.take(move.suspension, move.target);
             slots.startTimers(List.of(move.suspension));
-            suspend(move, Export.AT_ONCE);
+            suspend(move);
         }
     }
 
@@ -373,17 +440,31 @@ final class Moves {
         }
         switch (outcome) {
             case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
-            // The child still owes deferred replies, which it may send soon, so try again.
-            case HandOver.Outcome.Refused(ExitReason.Overloaded _) -> {
-                Self.sendAfter(
-                        EXPORT_RETRY.delay(move.exportRefusals++),
-                        new SupervisorProtocol.SuspendAgain((String) key.value(), move.step));
-                slots.free(move.suspension);
-                advance();
-            }
+            case HandOver.Outcome.Refused(ExitReason.Overloaded reason) -> busy(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
         }
+    }
+
+    private void busy(Move move, ExitReason reason) {
+        if (!context.isLeaving() && !mayAbandonReplies(move) && waits.isPastReplies(export(move))) {
+            postpone(move, reason);
+            return;
+        }
+        move.hasAnswered = true;
+        if (!move.isRetryScheduled) {
+            move.isRetryScheduled = true;
+            Self.sendAfter(
+                    waits.untilNextDeadline(export(move), EXPORT_RETRY.delay(move.exportRefusals++)),
+                    new SupervisorProtocol.SuspendAgain((String) move.key.value(), move.step));
+        }
+        slots.free(move.suspension);
+        advance();
+    }
+
+    private void postpone(Move move, ExitReason reason) {
+        stay(move, reason);
+        move.wish.ifBusy().ifPresent(Runnable::run);
     }
 
     /// The child loses its state, and starts on the other node once it has ended here.
@@ -397,7 +478,14 @@ final class Moves {
     void suspendAgain(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step) {
-            suspend(move, Export.AFTER_REPLIES);
+            move.isRetryScheduled = false;
+            if (waits.isPastReplies(export(move))) {
+                // The waits of a drain end together, and their states must not all be exported at once.
+                exportsDue.add(new ExportDue(move.key, step));
+                advance();
+            } else {
+                suspend(move);
+            }
         }
     }
 
@@ -435,12 +523,11 @@ final class Moves {
     /// Runs the actions that waited for a move, and begins the next moves. If the child is queued again, its move
     /// is not over.
     void done(Payload key) {
-        if (!queued.contains(key)) {
+        if (!queued.containsKey(key)) {
             over(key);
         }
-        Wish wish = early.remove(key);
-        if (wish != null) {
-            queue.add(wish);
+        if (early.remove(key)) {
+            queue.add(key);
         }
         advance();
     }
@@ -464,7 +551,12 @@ final class Moves {
         try {
             Self.cast(
                     move.target,
-                    new Adopt(entry, readableByTarget(move), Self.pid(), merged(move), Optional.of(move.cause)));
+                    new Adopt(
+                            entry,
+                            readableByTarget(move),
+                            Self.pid(),
+                            merged(move),
+                            Optional.of(cause(move.wish.to()))));
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
             if (context.isLeaving() && hasState(move)) {
@@ -595,7 +687,13 @@ final class Moves {
     void overdue(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step && !context.isLeaving()) {
-            stay(move, new ExitReason.Timeout(timeout));
+            if (move.phase != Phase.SUSPENDING) {
+                stay(move, new ExitReason.Timeout(timeout));
+            } else if (move.hasAnswered || move.isRetryScheduled) {
+                startTimeout(move);
+            } else {
+                postpone(move, new ExitReason.Timeout(timeout));
+            }
         }
     }
 
@@ -612,7 +710,7 @@ final class Moves {
         if (move != null) {
             close(move);
         }
-        if (move != null || early.containsKey(key)) {
+        if (move != null || early.contains(key)) {
             done(key);
         }
     }

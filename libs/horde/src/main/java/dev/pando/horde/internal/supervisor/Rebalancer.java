@@ -15,6 +15,7 @@ import java.util.Optional;
 final class Rebalancer {
 
     private static final Duration STEP_INTERVAL = Duration.ofMillis(100);
+    private static final Duration BUSY_RETRY_INTERVAL = Duration.ofSeconds(30);
 
     private final Redistribution redistribution;
     private final Moves moves;
@@ -23,6 +24,7 @@ final class Rebalancer {
     private final Placer placer;
     private final Deque<Payload> toLookAt = new ArrayDeque<>();
     private long changes;
+    private boolean isRetryScheduled;
 
     Rebalancer(Redistribution redistribution, Moves moves, RecordStore records, Peers peers, Placer placer) {
         this.redistribution = redistribution;
@@ -40,7 +42,7 @@ final class Rebalancer {
         List<Entry> misplaced =
                 records.mine().stream().filter(this::isMisplaced).toList();
         if (!dry) {
-            misplaced.forEach(entry -> moves.want(entry.key(), Optional.empty()));
+            misplaced.forEach(entry -> moves.want(entry.key(), Optional.empty(), Optional.empty()));
             moves.advance();
         }
         return misplaced.size();
@@ -60,6 +62,9 @@ final class Rebalancer {
 
     /// Begins to move children, unless the members have changed again.
     void settled(long change) {
+        if (change == changes) {
+            isRetryScheduled = false;
+        }
         if (change == changes && !peers.isLeaving()) {
             boolean first = toLookAt.isEmpty();
             toLookAt.clear();
@@ -78,7 +83,7 @@ final class Rebalancer {
                 Optional<Entry> next = records.mine(toLookAt.remove()).filter(this::isMisplaced);
                 if (next.isPresent()) {
                     begun++;
-                    moves.want(next.get().key(), Optional.empty());
+                    moves.wantUnlessBusy(next.get().key(), Optional.empty(), this::retryLater);
                 }
             }
             moves.advance();
@@ -87,6 +92,13 @@ final class Rebalancer {
                         Duration.ofMillis(Math.max(STEP_INTERVAL.toMillis(), most * 1000L / perSecond)),
                         new SupervisorProtocol.Rebalance());
             }
+        }
+    }
+
+    private void retryLater() {
+        if (!isRetryScheduled) {
+            isRetryScheduled = true;
+            Self.sendAfter(BUSY_RETRY_INTERVAL, new SupervisorProtocol.Settled(changes));
         }
     }
 

@@ -18,6 +18,7 @@ import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,8 +76,9 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     /// left.
     ///
     /// @param stopping unused, and kept because the type is released; see [GracefulShutdown.NodeDrains]
+    /// @param timeout how long the caller waits; empty from release 0.6 or earlier
     @WireName("dev.pando.horde.SupervisorProtocol$Leave")
-    record Leave(boolean stopping) implements SupervisorProtocol, Call<Integer> {}
+    record Leave(boolean stopping, Optional<Duration> timeout) implements SupervisorProtocol, Call<Integer> {}
 
     /// Reverts [Leave]. The answer is the reason for a refusal.
     @Requires(Feature.HEALTH)
@@ -86,8 +88,10 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     record Members() implements SupervisorProtocol, Call<SupervisorMembers> {}
 
     /// A caller asks for the move of a child to another node.
+    ///
+    /// @param timeout as in [Leave]
     @WireName("dev.pando.horde.SupervisorProtocol$Move")
-    record Move(String id, NodeName to) implements SupervisorProtocol, Call<Moved> {}
+    record Move(String id, NodeName to, Optional<Duration> timeout) implements SupervisorProtocol, Call<Moved> {}
 
     @WireName("dev.pando.horde.SupervisorProtocol$Moved")
     enum Moved {

@@ -130,7 +130,8 @@ final class SupervisorState implements Moves.Context {
         this.merges = new Merges(node, replica, peers, specs, idle, eventLog);
         this.losers = new ConflictLosers(node, merges, options.handOver(), eventLog);
         var slots = new MoveSlots(node.host().clock(), directory.hasWorkers(), peers.labels(), options.drain());
-        this.moves = new Moves(node, this, slots, options.handOver(), eventLog);
+        var waits = new MoveWaits(node.host().clock(), options.drain());
+        this.moves = new Moves(node, this, slots, waits, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer, specs);
         this.children = new LocalChildren(
@@ -202,6 +203,7 @@ final class SupervisorState implements Moves.Context {
     void nodeDrains(GracefulShutdown.NodeDrains drain) {
         rebalancer.stop();
         placer.nodeStops();
+        moves.nodeStops(drain.time());
         shutdown.begin(drain);
     }
 
@@ -229,7 +231,7 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Leave leave -> {
                 rebalancer.stop();
 
-                shutdown.begin(Self.from(leave));
+                shutdown.begin(Self.from(leave), leave.timeout());
             }
             case SupervisorProtocol.Undrain undrain -> {
                 Self.from(undrain).reply(shutdown.undrain());
@@ -373,7 +375,7 @@ final class SupervisorState implements Moves.Context {
         } else if (peers.on(move.to()).isEmpty()) {
             from.reply(Moved.STAYS);
         } else {
-            moves.want(key, Optional.of(move.to()));
+            moves.want(key, Optional.of(move.to()), move.timeout());
             moves.advance();
             moves.afterwards(key, () -> from.reply(hasGone(key, move.to()) ? Moved.DONE : Moved.STAYS));
         }

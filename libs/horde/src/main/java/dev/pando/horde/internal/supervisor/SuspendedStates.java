@@ -53,7 +53,8 @@ final class SuspendedStates {
         if (hasState) {
             var request = new Request(child, node.newRef());
             exporting.put(pid, request);
-            ProcessAccess.get().suspend(node, pid, request.id(), Self.pid(), Export.BEFORE_STOP);
+            ProcessAccess.get()
+                    .suspend(node, pid, request.id(), Self.pid(), Export.withoutWaiting(node, Export.Turn.BEFORE_STOP));
         } else {
             Self.exit(pid, ExitReason.shutdown());
         }

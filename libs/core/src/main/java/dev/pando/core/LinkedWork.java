@@ -1,0 +1,54 @@
+package dev.pando.core;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The processes that a movable server has linked while it handled a call. They distinguish slow work on a deferred
+/// reply from a long poll. Only the server's own process uses this.
+final class LinkedWork {
+
+    private static final class Job {
+        final Pid process;
+        final Request request;
+        /// The mailbox's end once the process had exited. Its result, if it has sent one, comes before that.
+        @Nullable
+        Integer mailboxEnd;
+
+        Job(Pid process, Request request) {
+            this.process = process;
+            this.request = request;
+        }
+    }
+
+    private final LocalProcess self;
+    private final List<Job> jobs = new ArrayList<>(1);
+    private int sweepAtSize;
+
+    LinkedWork(LocalProcess self) {
+        this.self = self;
+    }
+
+    void add(Pid process, Request request, @Nullable Answers answers) {
+        if (jobs.size() >= sweepAtSize) {
+            jobs.removeIf(job -> !job.request.equals(request) && isOver(job, answers));
+            sweepAtSize = 2 * jobs.size();
+        }
+        jobs.add(new Job(process, request));
+    }
+
+    boolean isRunning(@Nullable Answers answers) {
+        jobs.removeIf(job -> isOver(job, answers));
+        return !jobs.isEmpty();
+    }
+
+    private boolean isOver(Job job, @Nullable Answers answers) {
+        if (!self.isOpen(job.request) && (answers == null || !answers.isOwed(job.request))) {
+            return true;
+        }
+        if (job.mailboxEnd == null && self.lacksLink(job.process)) {
+            job.mailboxEnd = self.mailbox.takenCount() + self.mailbox.length();
+        }
+        return job.mailboxEnd != null && self.mailbox.takenCount() - job.mailboxEnd >= 0;
+    }
+}
