@@ -242,6 +242,12 @@ public final class Rules {
     /// The public types of entities are in `dev.pando`, their store is in the module `sql`, their meters are in
     /// `observer`, and their benchmark needs an entity of each shard.
     private static boolean mayUse(String user, JavaClass internal) {
+        // A distributed supervisor sends the states of its workers, and reports their problems. Topics add one.
+        if (internal.getName()
+                        .matches("dev\\.pando\\.core\\.internal\\.(LogText|server\\.(PackedState|WorkerNotice).*)")
+                && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor|cluster\\.topics)")) {
+            return true;
+        }
         // All libraries retry, and limit their logs, in the same way.
         if (internal.getName().matches("dev\\.pando\\.core\\.internal\\.(LogLimiter|Pause)")) {
             return true;

@@ -50,7 +50,8 @@ public final class Cluster implements Supervisable {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(10);
 
     static {
-        ClusterAccess.register(cluster -> cluster.sessions.connector());
+        ClusterAccess.register(
+                cluster -> cluster.sessions.connector(), (cluster, bytes) -> cluster.sessions.limitSignals(bytes));
     }
 
     private final Node node;

@@ -150,6 +150,12 @@ final class Answers {
         return cache.entries().stream().anyMatch(entry -> entry.isOpen() && entry.request.mayComeAgain(now));
     }
 
+    /// Whether the caller of a request may still be waiting for its answer.
+    boolean isAwaited(Ref id) {
+        ReplyCache.Entry entry = cache.get(id);
+        return entry != null && entry.request.mayComeAgain(now());
+    }
+
     /// As [#areOwed], for one request.
     boolean isOwed(Request request) {
         ReplyCache.Entry entry = entry(request.id());

@@ -6,6 +6,7 @@ import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.WireException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class StateTransfer<S> {
 
     private static final Logger log = LoggerFactory.getLogger(GenServer.class);
+
+    /// Beyond this size, older answers move without their values, because they cost a drain memory and time.
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
 
     private final LocalProcess self;
     private final Handoff<S, Object> handoff;
@@ -50,11 +54,11 @@ final class StateTransfer<S> {
         }
         try {
             Object exported = handoff.export(state);
-            List<Exported.Answered> given = answers == null ? List.of() : answers.export();
             return new HandOver.Outcome.Taken(
                     order.when().isPresent()
-                            ? pack(exported, given)
-                            : PackedState.plain(exported, handoff.version(), given));
+                            ? pack(exported, answers)
+                            : PackedState.plain(
+                                    exported, handoff.version(), answers == null ? List.of() : answers.export()));
         } catch (Exception | Error e) {
             // Debug level is enough: the supervisor that asked for the state logs what follows from the failure.
             log.debug("{} could not export its state", self, e);
@@ -77,13 +81,24 @@ final class StateTransfer<S> {
                         || (order.isUrgent() && !Suspension.canForwardMailbox(self)));
     }
 
-    private Exported pack(Object state, List<Exported.Answered> given) {
+    private Exported pack(Object state, @Nullable Answers answers) {
         var packed = new PackedState(
                 self.node.encode(state),
-                given.stream().map(one -> PackedState.Answer.of(self.node, one)).toList(),
+                answers == null ? List.of() : packAnswers(answers),
                 self.hasRegistrations() ? Optional.of(self.pid) : Optional.empty(),
                 broadcasts.export());
         return new Exported(new Payload(packed), handoff.version(), List.of());
+    }
+
+    private List<PackedState.Answer> packAnswers(Answers answers) {
+        List<PackedState.Answer> packed = new ArrayList<>();
+        long bytes = 0;
+        for (Exported.Answered one : answers.export().reversed()) {
+            boolean keepsValue = bytes < ANSWER_BYTES_MAX || answers.isAwaited(one.request());
+            packed.add(keepsValue ? PackedState.Answer.of(self.node, one) : PackedState.Answer.dropped(one.request()));
+            bytes += packed.getLast().value().length;
+        }
+        return List.copyOf(packed.reversed());
     }
 
     S restore(Exported exported, Answers answers) throws Exception {

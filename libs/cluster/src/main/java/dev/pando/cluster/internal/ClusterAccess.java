@@ -6,6 +6,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.core.Name;
 import java.net.InetSocketAddress;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Gives discovery and Pando's other modules what [Cluster] keeps out of its public API. That class registers itself
@@ -36,11 +37,18 @@ public final class ClusterAccess {
     }
 
     private static volatile @Nullable Function<Cluster, Connections> connections;
+    private static volatile @Nullable ObjIntConsumer<Cluster> messageLimits;
 
     private ClusterAccess() {}
 
-    public static void register(Function<Cluster, Connections> source) {
+    public static void register(Function<Cluster, Connections> source, ObjIntConsumer<Cluster> limits) {
         connections = source;
+        messageLimits = limits;
+    }
+
+    /// Sets the largest message of a simulated cluster, which has no `ClusterConfig`.
+    public static void limitMessages(Cluster cluster, int bytesMax) {
+        requireNonNull(messageLimits).accept(cluster, bytesMax);
     }
 
     public static Connections connections(Cluster cluster) {

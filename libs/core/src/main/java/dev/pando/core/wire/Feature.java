@@ -124,7 +124,12 @@ public enum Feature {
     /// The node joins and drains as a whole, and takes a singleton over from a node that drains.
     ///
     /// @since 0.7
-    LIFECYCLE;
+    LIFECYCLE,
+    /// The node's distributed supervisors take a worker's kept replies apart from its state, share their counts of lost
+    /// states, and report failed restores.
+    ///
+    /// @since 0.7
+    COMPLETE_MOVES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -63,7 +63,7 @@ public final class Sessions implements Transport {
     private final FailureTimeouts timeouts;
     private final Set<Feature> features;
     private final Set<String> featureNames;
-    private final int signalBytesMax;
+    private volatile int signalBytesMax;
     private final Host host;
     private final Codec codec = Codec.builder().roots(SessionFrame.class).build();
     private final AtomicLong numbers;
@@ -223,6 +223,10 @@ public final class Sessions implements Transport {
     @Override
     public int signalBytesMax() {
         return signalBytesMax;
+    }
+
+    public void limitSignals(int bytesMax) {
+        signalBytesMax = bytesMax;
     }
 
     @Override

@@ -14,6 +14,7 @@ import dev.pando.core.wire.WireName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// All that a server leaves to its successor. It takes the place of the state in an [Exported].
 ///
@@ -29,37 +30,55 @@ public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subs
 
     /// The outcome of a request with an id.
     ///
-    /// @param value the answer, or the [ExitReason] of a failure
+    /// @param value the answer, or the [ExitReason] of a failure; empty if it was dropped
     @WireName("dev.pando.core.PackedState$Answer")
     @Requires(Feature.PACKED_STATES)
     public record Answer(Ref request, byte[] value, boolean failed) {
 
+        private static final ExitReason DROPPED = lost("the kept answers were too large");
+
         public static Answer of(Node node, Exported.Answered answered) {
             Object outcome = answered.answer().value();
             if (outcome instanceof ReplySlot.Failure(ExitReason reason)) {
+                if (reason.equals(DROPPED)) {
+                    return dropped(answered.request());
+                }
                 return new Answer(answered.request(), node.encode(reason), true);
             }
             try {
                 return new Answer(answered.request(), node.encode(outcome), false);
             } catch (WireException e) {
-                return new Answer(answered.request(), node.encode(lost(e)), true);
+                return new Answer(answered.request(), node.encode(lost(e.getMessage())), true);
             }
         }
 
+        /// Only the id, so that a repeat of the request fails and does not run again. Release 0.6 cannot decode the
+        /// empty value, with the same effect.
+        public static Answer dropped(Ref request) {
+            return new Answer(request, new byte[0], true);
+        }
+
         Exported.Answered unpack(Node node) {
+            if (value.length == 0) {
+                return new Exported.Answered(request, new Payload(new ReplySlot.Failure(DROPPED)));
+            }
             Object outcome;
             try {
                 outcome = failed ? new ReplySlot.Failure((ExitReason) node.decode(value)) : node.decode(value);
             } catch (WireException e) {
-                outcome = new ReplySlot.Failure(lost(e));
+                outcome = new ReplySlot.Failure(lost(e.getMessage()));
             }
             return new Exported.Answered(request, new Payload(outcome));
         }
 
-        private static ExitReason lost(WireException why) {
+        private static ExitReason lost(@Nullable String why) {
             return ExitReason.Other.of(
-                    "the request was handled before its server moved, and the answer is lost: " + why.getMessage());
+                    "the request was handled before its server moved, and the answer is lost: " + why);
         }
+    }
+
+    public PackedState with(List<Answer> others) {
+        return new PackedState(state, others, subscriber, broadcasts);
     }
 
     public List<Exported.Answered> unpackAnswers(Node node) {

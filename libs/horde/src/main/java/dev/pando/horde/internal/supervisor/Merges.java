@@ -11,7 +11,6 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
-import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
@@ -56,6 +55,7 @@ final class Merges {
     private final Specs specs;
     private final GroupedLog eventLog;
     private final IdleChildren idle;
+    private final StateMessages messages;
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
     /// The ids of the states that each local process has merged.
     private final Map<Pid, Set<Ref>> merged = new LinkedHashMap<>();
@@ -88,12 +88,20 @@ final class Merges {
         }
     }
 
-    Merges(Node node, Replica replica, Peers peers, Specs specs, IdleChildren idle, GroupedLog eventLog) {
+    Merges(
+            Node node,
+            Replica replica,
+            Peers peers,
+            Specs specs,
+            IdleChildren idle,
+            StateMessages messages,
+            GroupedLog eventLog) {
         this.node = node;
         this.replica = replica;
         this.peers = peers;
         this.specs = specs;
         this.idle = idle;
+        this.messages = messages;
         this.eventLog = eventLog;
     }
 
@@ -161,12 +169,11 @@ final class Merges {
         one.sentFor = Optional.of(running);
         try {
             boolean confirms = node.understands(pid.node(), Feature.MERGE_RECEIPTS);
-            Self.cast(
+            messages.send(
                     server.get(),
-                    new Merge(
-                            running.id(),
-                            ProcessAccess.get().readableBy(node, pid.node(), one.state),
-                            Optional.of(receipt).filter(_ -> confirms)));
+                    running.id(),
+                    one.state,
+                    sent -> new Merge(running.id(), sent, Optional.of(receipt).filter(_ -> confirms)));
             return !confirms;
         } catch (WireException e) {
             eventLog.add(
@@ -234,13 +241,14 @@ final class Merges {
             return;
         }
         Receipt receipt = merge.receipt().get();
+        Exported state = messages.complete(receipt.from(), merge.exported());
         known.filter(entry -> entry.state() == ChildState.RUNNING)
                 .flatMap(Entry::pid)
                 .filter(node::isHere)
                 .ifPresent(pid -> {
                     ChildSpec spec = known.get().spec();
                     Optional<String> misreading =
-                            specs.misreading(Owner.of(receipt.from()), Specs.kindOf(spec), merge.exported(), spec);
+                            specs.misreading(Owner.of(receipt.from()), Specs.kindOf(spec), state, spec);
                     if (misreading.isPresent()) {
                         eventLog.add(
                                 Level.ERROR,
@@ -251,8 +259,8 @@ final class Merges {
                         Entry copy = receipt.began()
                                 .map(known.get()::withStateOrigin)
                                 .orElse(known.get());
-                        hold(copy, receipt.state(), merge.exported(), receipt.contained());
-                    } else if (!merge(known.get(), merge.exported(), receipt)) {
+                        hold(copy, receipt.state(), state, receipt.contained());
+                    } else if (!merge(known.get(), state, receipt)) {
                         return;
                     }
                     Self.cast(receipt.from(), new Merged(merge.id(), receipt.state()));

@@ -123,6 +123,7 @@ final class Moves {
     /// Knows a move by the id of its suspension.
     private final MoveSlots slots;
     private final MoveWaits waits;
+    private final StateMessages states;
     /// The moves whose wait is over, and that need a slot again.
     private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
@@ -188,11 +189,19 @@ final class Moves {
         }
     }
 
-    Moves(Node node, Context context, MoveSlots slots, MoveWaits waits, Duration timeout, GroupedLog eventLog) {
+    Moves(
+            Node node,
+            Context context,
+            MoveSlots slots,
+            MoveWaits waits,
+            StateMessages states,
+            Duration timeout,
+            GroupedLog eventLog) {
         this.node = node;
         this.context = context;
         this.slots = slots;
         this.waits = waits;
+        this.states = states;
         this.timeout = timeout;
         this.eventLog = eventLog;
     }
@@ -549,14 +558,15 @@ final class Moves {
         context.flushIfChanged(move.key);
         slots.sent(move.suspension, move.target);
         try {
-            Self.cast(
-                    move.target,
-                    new Adopt(
-                            entry,
-                            readableByTarget(move),
-                            Self.pid(),
-                            merged(move),
-                            Optional.of(cause(move.wish.to()))));
+            if (move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)) {
+                states.send(
+                        move.target,
+                        entry.id(),
+                        state,
+                        sent -> offer(entry, move, Optional.of(new Inheritance.Of(sent))));
+            } else {
+                Self.cast(move.target, offer(entry, move, move.inheritance));
+            }
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
             if (context.isLeaving() && hasState(move)) {
@@ -568,10 +578,8 @@ final class Moves {
         }
     }
 
-    private Optional<Inheritance> readableByTarget(Move move) {
-        return move.inheritance.map(any -> any instanceof Inheritance.Of(Exported state)
-                ? new Inheritance.Of(ProcessAccess.get().readableBy(node, move.target.node(), state))
-                : any);
+    private Adopt offer(Entry entry, Move move, Optional<Inheritance> inheritance) {
+        return new Adopt(entry, inheritance, Self.pid(), merged(move), Optional.of(cause(move.wish.to())));
     }
 
     /// The ids of all states that the child includes when it starts on the target, with the exported one. They

@@ -11,6 +11,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Token;
 import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
@@ -159,6 +160,12 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     record Adopt(
             Entry former, Optional<Inheritance> inheritance, Pid from, List<Ref> merged, Optional<Arrival.Cause> cause)
             implements SupervisorProtocol, Cast {}
+
+    /// Kept replies that belong to the state in the sender's next `Adopt` or `Merge`, see [StateMessages].
+    ///
+    /// @param answers empty to discard those that were sent
+    @Requires(Feature.COMPLETE_MOVES)
+    record Replies(Pid from, List<PackedState.Answer> answers) implements SupervisorProtocol, Cast {}
 
     /// Answers `Adopt`: the child runs, and the sender owns it now.
     ///

@@ -77,6 +77,7 @@ final class SupervisorState implements Moves.Context {
     private final Placer placer;
     private final IdleChildren idle;
     private final PausedChildren paused;
+    private final StateMessages states;
     private final Merges merges;
     private final ConflictLosers losers;
     private final Moves moves;
@@ -127,11 +128,12 @@ final class SupervisorState implements Moves.Context {
         this.deployCheck = new DeployCheck(node, directory, options, replica, peers, builds, specs, placer);
         this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
         this.paused = new PausedChildren(node, options, records, eventLog);
-        this.merges = new Merges(node, replica, peers, specs, idle, eventLog);
+        this.states = new StateMessages(node, eventLog);
+        this.merges = new Merges(node, replica, peers, specs, idle, states, eventLog);
         this.losers = new ConflictLosers(node, merges, options.handOver(), eventLog);
         var slots = new MoveSlots(node.host().clock(), directory.hasWorkers(), peers.labels(), options.drain());
         var waits = new MoveWaits(node.host().clock(), options.drain());
-        this.moves = new Moves(node, this, slots, waits, options.handOver(), eventLog);
+        this.moves = new Moves(node, this, slots, waits, states, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer, specs);
         this.children = new LocalChildren(
@@ -248,7 +250,12 @@ final class SupervisorState implements Moves.Context {
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
             case SupervisorProtocol.Adopt adopt ->
                 adopt(new SupervisorProtocol.Adopt(
-                        fromOwner(adopt.former()), adopt.inheritance(), adopt.from(), adopt.merged(), adopt.cause()));
+                        fromOwner(adopt.former()),
+                        adopt.inheritance().map(any -> states.complete(adopt.from(), any)),
+                        adopt.from(),
+                        adopt.merged(),
+                        adopt.cause()));
+            case SupervisorProtocol.Replies replies -> states.receive(replies);
             case SupervisorProtocol.Adopted(Entry now, Token former) -> moves.adopted(fromOwner(now), former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
                 moves.notAdopted(id, former, reason, tried);
@@ -724,6 +731,7 @@ final class SupervisorState implements Moves.Context {
                         guard.requiresQuorum() ? " once a quorum can rule out that it still runs any" : "");
         router.lost(server);
         merges.lost(server);
+        states.lost(server);
         records.askAgain();
         moves.lost(server);
         moves.advanceAfterUpdate();

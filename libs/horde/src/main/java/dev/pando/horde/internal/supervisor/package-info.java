@@ -27,6 +27,7 @@
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
 /// - [MoveWaits]: how long a move waits for a busy child
+/// - [StateMessages]: sends a state and its kept replies within the largest message
 /// - [Rebalancer]: moves children to where placement wants them
 /// - [ConflictLosers], [Merges]: end the copy that loses after a partition, and save its state
 /// - [FencedChildren]: restarts the durable copy that stays, so that it reads its state again
