@@ -6,6 +6,7 @@ import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.PackedState;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -101,6 +102,15 @@ final class ProcessInternals extends ProcessAccess {
     @Override
     public int broadcast(Node node, List<Pid> receivers, Object message) {
         return node.dispatchers().broadcast(receivers, message);
+    }
+
+    @Override
+    public boolean report(Node node, WorkerNotice notice) {
+        Optional<LocalProcess> supervisor = Optional.ofNullable(node.here(notice.worker()))
+                .filter(LocalProcess::isWorker)
+                .flatMap(LocalProcess::parent);
+        supervisor.ifPresent(server -> server.deliver(notice));
+        return supervisor.isPresent();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.pando.core;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.server.PackedState;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.WireException;
@@ -117,6 +118,7 @@ final class StateTransfer<S> {
             return merged;
         } catch (Exception | Error e) {
             log.error("{} could not merge the state of another copy of it, which is lost", self, e);
+            ProcessAccess.get().report(self.node, new WorkerNotice.MergeFailed(self.pid, Node.reasonOf(e)));
             return state;
         }
     }

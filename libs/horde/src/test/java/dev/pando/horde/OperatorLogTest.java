@@ -36,6 +36,7 @@ import org.slf4j.event.Level;
 /// that use most of it, in simulated time.
 class OperatorLogTest {
 
+    private static final String LOST_STATES = "counts the lost state of";
     private static final int CHILDREN = 40;
     private static final Duration CONVERGES = Duration.ofSeconds(60);
     /// Longer than it takes the others to miss a node, and until what they log of children has been written.
@@ -119,11 +120,15 @@ class OperatorLogTest {
         nodes.crash("n3");
         List<String> crash = lines();
         assertThat(warnings(crash))
+                .filteredOn(line -> line.contains(LOST_STATES))
+                .hasSize(2);
+        assertThat(warnings(crash))
+                .filteredOn(line -> !line.contains(LOST_STATES))
                 .as("one line of each of the others")
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("WARN ") && line.contains("has lost n3@localhost"));
         assertThat(crash)
-                .filteredOn(line -> line.contains("children of supervisor 'workers'"))
+                .filteredOn(line -> line.contains("children of supervisor 'workers', which"))
                 .hasSize(2);
 
         nodes.heal();
@@ -132,6 +137,7 @@ class OperatorLogTest {
 
         nodes.partition(List.of("n1"));
         assertThat(warnings(lines()))
+                .filteredOn(line -> !line.contains(LOST_STATES))
                 .as("each side of each link says so")
                 .hasSize(4)
                 .allMatch(line -> line.contains(" has lost n"));

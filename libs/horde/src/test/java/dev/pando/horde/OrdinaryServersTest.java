@@ -302,6 +302,8 @@ final class OrdinaryServersTest {
         nodes.runFor(Duration.ofSeconds(20));
 
         assertThat(read("n2", "a")).containsExactly("first");
+        assertThat(SupervisorAccess.recentLosses(app("n2")).orElseThrow().example())
+                .contains("'a'", "two copies");
     }
 
     @Test

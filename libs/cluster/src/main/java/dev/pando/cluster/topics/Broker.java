@@ -38,6 +38,7 @@ final class Broker implements Dispatchers.Dispatcher {
     private final Serializer serializer;
     private final Workers workers;
     private final Warnings warnings;
+    private final UnsubscribedWorkers unsubscribed;
     /// Only topics that have subscribers.
     private final Map<String, Subscribers> topics = new ConcurrentHashMap<>();
 
@@ -52,6 +53,7 @@ final class Broker implements Dispatchers.Dispatcher {
         this.serializer = new Serializer(cluster);
         this.workers = new Workers(cluster.node().host().scheduler());
         this.warnings = new Warnings(cluster.node());
+        this.unsubscribed = new UnsubscribedWorkers(cluster.node());
     }
 
     Node node() {
@@ -68,6 +70,10 @@ final class Broker implements Dispatchers.Dispatcher {
 
     Workers workers() {
         return workers;
+    }
+
+    UnsubscribedWorkers unsubscribed() {
+        return unsubscribed;
     }
 
     Warnings warnings() {

@@ -36,6 +36,7 @@ final class ProcessSubscription extends AbstractSubscription {
         broker.requireRunning();
         ProcessSubscription subscription = new ProcessSubscription(broker, topic, type, process, backlogMax);
         subscription.binding.bind(subscription::close);
+        broker.unsubscribed().opened(process, subscription);
         return subscription;
     }
 
@@ -95,6 +96,10 @@ final class ProcessSubscription extends AbstractSubscription {
 
     @Override
     boolean closeAsTooSlow(String why) {
+        if (isOpen()) {
+            // First, because an action of `onClose` may subscribe again.
+            broker.unsubscribed().closed(process, this, why);
+        }
         boolean closed = super.closeAsTooSlow(why);
         if (closed) {
             broker.node().send(process, new Overflow(topic, this));

@@ -9,6 +9,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Ref;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.core.internal.server.WorkerNotice;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,9 @@ public abstract class ProcessAccess {
     ///
     /// @return how many were not skipped
     public abstract int broadcast(Node node, List<Pid> receivers, Object message);
+
+    /// Sends a notice to the distributed supervisor of a local process, and returns whether there is one.
+    public abstract boolean report(Node node, WorkerNotice notice);
 
     /// Both counters are 0 if the process has ended.
     public abstract MailboxCounts mailbox(Node node, Pid process);

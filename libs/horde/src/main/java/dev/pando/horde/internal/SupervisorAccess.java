@@ -38,15 +38,19 @@ public final class SupervisorAccess {
         return directory(supervisor).outages().down();
     }
 
-    /// How many states this node knows to be lost without a crash. One node counts each loss, mostly the one that
-    /// restarts the child.
-    public static long lostStates(DistributedSupervisor supervisor) {
-        return directory(supervisor).outages().lostStates();
+    /// The children of this node that a topic has unsubscribed as too slow, and that have not subscribed again.
+    public static Optional<Finding> unsubscribed(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().unsubscribed();
     }
 
-    /// The latest series of those losses, until there has been none for 15 minutes.
+    /// How many lost states this node has counted. One node counts each loss, mostly the one that restarts the child.
+    public static long lostStates(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().losses().total();
+    }
+
+    /// The losses of all nodes, also former ones. Those of a node expire once it has had none for 15 minutes.
     public static Optional<Finding> recentLosses(DistributedSupervisor supervisor) {
-        return directory(supervisor).outages().recentLosses();
+        return directory(supervisor).outages().losses().recent();
     }
 
     /// Why this node's build keeps it from getting ready. Takes at most 500 ms.

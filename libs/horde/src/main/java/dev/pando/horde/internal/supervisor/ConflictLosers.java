@@ -30,6 +30,7 @@ final class ConflictLosers {
 
     private final Node node;
     private final Merges merges;
+    private final LostStates lostStates;
     private final Duration timeout;
     private final GroupedLog eventLog;
     private final Map<Pid, Copy> copies = new LinkedHashMap<>();
@@ -39,9 +40,10 @@ final class ConflictLosers {
     private record Copy(Entry entry, ExitReason reason, List<Ref> contained, boolean mayHurry) {}
 
     /// @param timeout how long a copy may work off its mailbox and its replies, and then take to export its state
-    ConflictLosers(Node node, Merges merges, Duration timeout, GroupedLog eventLog) {
+    ConflictLosers(Node node, Merges merges, LostStates lostStates, Duration timeout, GroupedLog eventLog) {
         this.node = node;
         this.merges = merges;
+        this.lostStates = lostStates;
         this.timeout = timeout;
         this.eventLog = eventLog;
     }
@@ -131,18 +133,18 @@ final class ConflictLosers {
             String stays = copy.reason() instanceof ExitReason.NameConflict(Payload _, Pid winner)
                     ? "The copy on " + winner.node() + " goes on without it"
                     : "Another copy goes on without it";
-            eventLog.add(
-                    Level.ERROR,
-                    Merges.LOST,
-                    copy.entry().id(),
-                    "it was not exported: " + reason.describe() + ". " + stays);
+            lostStates.countUnmerged(copy.entry().id(), "it was not exported: " + reason.describe() + ". " + stays);
             end(pid, copy.reason(), copy.entry().spec().shutdown());
         }
     }
 
-    /// Forgets a copy that has exited on its own.
-    void ended(Pid pid) {
-        copies.remove(pid);
+    /// Handles a process that has exited on its own.
+    void ended(Pid pid, ExitReason reason) {
+        giveUp(pid, reason);
+    }
+
+    void nodeStops() {
+        List.copyOf(copies.keySet()).forEach(pid -> giveUp(pid, ExitReason.shutdown()));
     }
 
     /// Ends a process that is no longer a child. The supervisor is not notified of its exit.

@@ -74,7 +74,7 @@ final class Failover {
             return false;
         }
         records.claim(specs.readable(spec));
-        children.claimed(key, lost.isPresent());
+        children.claimed(key, lost);
         return true;
     }
 
@@ -113,6 +113,14 @@ final class Failover {
             children.inherit(orphan.key(), new Inheritance.Lost(ExitReason.Other.of(why)));
         }
         children.startTakenOver(orphan);
+    }
+
+    /// Counts the states that have ended with their node, and that no take-over will count.
+    void countTemporary(List<Entry> orphans) {
+        orphans.stream()
+                .filter(orphan -> orphan.isLost() && orphan.isTemporary() && orphan.isHandoff())
+                .filter(orphan -> placer.isHome(orphan.spec()))
+                .forEach(children::lostWithNode);
     }
 
     /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children

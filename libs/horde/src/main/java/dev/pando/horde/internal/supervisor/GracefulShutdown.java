@@ -47,6 +47,7 @@ final class GracefulShutdown {
     private final Moves moves;
     private final Merges merges;
     private final ConflictLosers losers;
+    private final LostStates lostStates;
     /// The callers that wait for the drain to finish.
     private final List<From<Integer>> waiting = new ArrayList<>();
 
@@ -66,7 +67,8 @@ final class GracefulShutdown {
             LocalChildren children,
             Moves moves,
             Merges merges,
-            ConflictLosers losers) {
+            ConflictLosers losers,
+            LostStates lostStates) {
         this.node = node;
         this.supervisor = supervisor;
         this.records = records;
@@ -75,6 +77,7 @@ final class GracefulShutdown {
         this.moves = moves;
         this.merges = merges;
         this.losers = losers;
+        this.lostStates = lostStates;
     }
 
     /// Starts to move all children to other nodes.
@@ -155,6 +158,10 @@ final class GracefulShutdown {
 
     private void answerDrains() {
         boolean confirms = drains.stream().anyMatch(drain -> !drain.isFinal());
+        if (confirms) {
+            // After a signal the JVM may end without stopping this server.
+            reportLostStates();
+        }
         var drained = new Drained(confirms ? moves.takeReleased() : List.of(), peers.servers());
         drains.forEach(drain -> Self.send(drain.sender(), drained));
         drains.clear();
@@ -186,21 +193,39 @@ final class GracefulShutdown {
 
     /// Stops the remaining children. Temporary children end permanently.
     void stopChildren() {
+        countLostStates();
         confirmRecords();
-        if (merges.count() > 0) {
-            log.error(
-                    "{} stops, and has lost the states of {} copies of children of supervisor '{}': no node has taken"
-                            + " them",
-                    node,
-                    merges.count(),
-                    supervisor);
-        }
         children.stopProcesses();
         awaitReleased();
         records.mine().stream()
                 .filter(entry -> entry.isTemporary() && entry.state() != ChildState.HANDING_OVER)
                 .forEach(entry -> children.end(entry.key()));
         peers.flush();
+    }
+
+    /// Counts the states that end here, except those that a peer counts at its take-over.
+    private void countLostStates() {
+        losers.nodeStops();
+        merges.nodeStops();
+        if (!isLast()) {
+            stateful().stream()
+                    .filter(entry -> entry.isTemporary() && entry.state() != ChildState.HANDING_OVER)
+                    .forEach(entry -> lostStates.count(entry.id(), "no node has taken it before " + node + " stopped"));
+        }
+        reportLostStates();
+    }
+
+    private void reportLostStates() {
+        lostStates.publish();
+        if (isLast()) {
+            lostStates.lastNodeStops(stateful());
+        }
+    }
+
+    private List<Entry> stateful() {
+        return records.mine().stream()
+                .filter(entry -> entry.isHandoff() && !entry.crashed())
+                .toList();
     }
 
     /// Waits until the processes that have moved have run `terminate` and forwarded their mailboxes, because the node

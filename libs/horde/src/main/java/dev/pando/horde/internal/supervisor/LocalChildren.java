@@ -8,9 +8,11 @@ import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
+import dev.pando.core.Restart;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.SupervisorOptions;
@@ -47,6 +49,7 @@ final class LocalChildren {
     private final IdleChildren idle;
     private final Specs specs;
     private final Outages outages;
+    private final LostStates lostStates;
     private final GroupedLog eventLog;
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
     private final Map<Payload, Local> locals = new LinkedHashMap<>();
@@ -67,6 +70,8 @@ final class LocalChildren {
         List<Ref> merged = List.of();
         /// Present if the initial state is that of an older copy.
         Optional<Token> stateOrigin = Optional.empty();
+        /// Why its last state is gone, until that is counted. Unlike an [Inheritance.Lost], the child is not notified.
+        Optional<String> loss = Optional.empty();
         /// Whether the child has run before, here or on another node.
         boolean hasRun;
         /// When the child restarts ahead of its back-off if a caller is waiting for it.
@@ -94,6 +99,7 @@ final class LocalChildren {
             ChildNames names,
             Specs specs,
             Outages outages,
+            LostStates lostStates,
             GroupedLog eventLog) {
         this.node = node;
         this.options = options;
@@ -107,6 +113,7 @@ final class LocalChildren {
         this.names = names;
         this.specs = specs;
         this.outages = outages;
+        this.lostStates = lostStates;
         this.eventLog = eventLog;
         merges.restartBy(this::restartWith);
     }
@@ -129,9 +136,21 @@ final class LocalChildren {
 
     /// Notes that this node has claimed a child.
     ///
-    /// @param hasRun whether it ran on another node before
-    void claimed(Payload key, boolean hasRun) {
-        local(key).hasRun = hasRun;
+    /// @param orphan its record, if it ran on another node before
+    void claimed(Payload key, Optional<Entry> orphan) {
+        Local local = local(key);
+        local.hasRun = orphan.isPresent();
+        local.loss = orphan.filter(former -> !former.crashed() && !former.isTemporary())
+                .map(LocalChildren::lossOfNode);
+    }
+
+    private static String lossOfNode(Entry orphan) {
+        return "its node " + orphan.claim().owner() + " has stopped, become unreachable or lost its quorum";
+    }
+
+    /// Counts the state of a temporary child of a lost node. No node restarts it.
+    void lostWithNode(Entry orphan) {
+        lostStates.count(orphan.id(), lossOfNode(orphan));
     }
 
     /// Registers a server that waits for a child to run.
@@ -198,8 +217,17 @@ final class LocalChildren {
         local(key).inheritance = Optional.of(inheritance);
     }
 
-    Optional<Inheritance> inheritance(Payload key) {
+    private Optional<Inheritance> inheritance(Payload key) {
         return Optional.ofNullable(locals.get(key)).flatMap(local -> local.inheritance);
+    }
+
+    /// What the next node of a child that does not run must know about its state.
+    Optional<Inheritance> bequest(Entry entry) {
+        return inheritance(entry.key())
+                .or(() -> local(entry.key())
+                        .loss
+                        .filter(_ -> entry.isHandoff())
+                        .map(why -> new Inheritance.Lost(ExitReason.Other.of(why))));
     }
 
     boolean hasInheritedState(Payload key) {
@@ -258,14 +286,28 @@ final class LocalChildren {
     }
 
     void countIfStateLost(Entry entry) {
-        if (inheritance(entry.key()).orElse(null) instanceof Inheritance.Lost(ExitReason reason)) {
+        Local local = local(entry.key());
+        if (local.inheritance.orElse(null) instanceof Inheritance.Lost(ExitReason reason)) {
             stateLost(entry, reason);
+        } else if (local.inheritance.isEmpty() && entry.isHandoff()) {
+            local.loss.ifPresent(why -> lostStates.count(entry.id(), why));
         }
+        local.loss = Optional.empty();
     }
 
     void stateLost(Entry entry, ExitReason reason) {
-        outages.stateLost(entry.id(), reason);
-        eventLog.add(Level.WARN, "counts the lost state of", entry.id(), reason.describe());
+        lostStates.count(entry.id(), reason.describe());
+    }
+
+    void noticed(WorkerNotice notice) {
+        key(notice.worker()).map(key -> (String) key.value()).ifPresent(id -> {
+            switch (notice) {
+                case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
+                    lostStates.count(id, "the merge of a second copy has failed: " + reason.describe());
+                case WorkerNotice.Unsubscribed unsubscribed -> outages.subscriptionLost(id, unsubscribed);
+                case WorkerNotice.Resubscribed(Pid worker, String topic) -> outages.resubscribed(worker, topic);
+            }
+        });
     }
 
     /// Resumes a child whose move has failed.
@@ -326,6 +368,7 @@ final class LocalChildren {
     private @Nullable Payload release(Pid pid) {
         merges.forget(pid);
         idle.forget(pid);
+        outages.ended(pid);
         return processes.remove(pid);
     }
 
@@ -416,6 +459,9 @@ final class LocalChildren {
                 }
             }
             case RUNNING, HANDING_OVER, PENDING, CRASHED, SUSPENDED, LOST_OWNER -> {
+                if (Restart.TRANSIENT.after(reason) || RestartHistory.isExternal(reason)) {
+                    local(key).loss = Optional.of("it has crashed on " + node + ": " + reason.describe());
+                }
                 if (reason instanceof ExitReason.NameConflict conflict) {
                     lostAName(entry, conflict);
                 } else if (RestartHistory.isExternal(reason) && !entry.isTemporary()) {
@@ -423,8 +469,10 @@ final class LocalChildren {
                 } else if (!entry.spec().restart().after(reason)) {
                     // The child has finished its work, so losing its record would do no harm.
                     records.waiveAck(entry);
+                    countIfStateLost(entry);
                     end(key);
                 } else if (local(key).restarts.failed(now())) {
+                    countIfStateLost(entry);
                     paused.pause(entry, local(key).restarts.pause(now()), reason);
                 } else {
                     restart(entry, reason);
@@ -438,6 +486,7 @@ final class LocalChildren {
     /// ends.
     private void lostAName(Entry entry, ExitReason.NameConflict conflict) {
         if (entry.isTemporary()) {
+            countIfStateLost(entry);
             withdraw(entry.key());
         } else {
             names.lostTo(entry.id(), conflict.winner());
@@ -586,6 +635,9 @@ final class LocalChildren {
                 .take(mine.key())
                 .ifPresent(adoption -> Adoptions.refuse(
                         adoption, ExitReason.Other.of(node.name() + " has learned of another copy"), false));
+        if (mine.state() == ChildState.PENDING) {
+            countIfStateLost(mine);
+        }
         process(mine).ifPresent(this::release);
         Local local = forget(mine.key());
         if (local != null) {

@@ -16,7 +16,6 @@ import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.ChildState;
-import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Merge;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Merged;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Receipt;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.event.Level;
 
 /// After a conflict between copies of a child, delivers the states of the losing copies to the winning copy, which
 /// merges them. Confined to the server's process.
@@ -44,16 +42,13 @@ import org.slf4j.event.Level;
 /// once the restart has succeeded.
 final class Merges {
 
-    /// Begins the log line about a state that is lost.
-    static final String LOST = "has lost what was done since the partition by its own copy of";
-
     private static final Duration HELD_MAX = Duration.ofMinutes(10);
 
     private final Node node;
     private final Replica replica;
     private final Peers peers;
     private final Specs specs;
-    private final GroupedLog eventLog;
+    private final LostStates lostStates;
     private final IdleChildren idle;
     private final StateMessages messages;
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
@@ -95,14 +90,14 @@ final class Merges {
             Specs specs,
             IdleChildren idle,
             StateMessages messages,
-            GroupedLog eventLog) {
+            LostStates lostStates) {
         this.node = node;
         this.replica = replica;
         this.peers = peers;
         this.specs = specs;
         this.idle = idle;
         this.messages = messages;
-        this.eventLog = eventLog;
+        this.lostStates = lostStates;
     }
 
     void restartBy(Restarter children) {
@@ -131,8 +126,12 @@ final class Merges {
         return !held.isEmpty() && peers.count() > 0;
     }
 
-    int count() {
-        return held.values().stream().mapToInt(List::size).sum();
+    void nodeStops() {
+        held.values().stream()
+                .flatMap(List::stream)
+                .forEach(one ->
+                        lostStates.countUnmerged(one.copy.id(), "no node has taken it before " + node + " stopped"));
+        held.clear();
     }
 
     /// Delivers the waiting states to a child, if it is running.
@@ -176,9 +175,7 @@ final class Merges {
                     sent -> new Merge(running.id(), sent, Optional.of(receipt).filter(_ -> confirms)));
             return !confirms;
         } catch (WireException e) {
-            eventLog.add(
-                    Level.ERROR,
-                    LOST,
+            lostStates.countUnmerged(
                     running.id(),
                     "its state cannot be sent to " + pid.node() + ", where the child goes on without it: "
                             + e.getMessage());
@@ -210,14 +207,12 @@ final class Merges {
         long now = node.host().clock().nanos();
         for (Map.Entry<Payload, List<Held>> each : List.copyOf(held.entrySet())) {
             Payload key = each.getKey();
-            boolean late = each.getValue().removeIf(one -> now - one.sinceNanos > HELD_MAX.toNanos());
-            if (late) {
-                eventLog.add(
-                        Level.ERROR,
-                        LOST,
-                        key.value(),
-                        "no node has run the child for " + HELD_MAX.toMinutes() + " minutes");
-            }
+            List<Held> late = each.getValue().stream()
+                    .filter(one -> now - one.sinceNanos > HELD_MAX.toNanos())
+                    .toList();
+            each.getValue().removeAll(late);
+            late.forEach(one -> lostStates.countUnmerged(
+                    one.copy.id(), "no node has run the child for " + HELD_MAX.toMinutes() + " minutes"));
             settle(key);
         }
         return held.entrySet().stream()
@@ -250,11 +245,8 @@ final class Merges {
                     Optional<String> misreading =
                             specs.misreading(Owner.of(receipt.from()), Specs.kindOf(spec), state, spec);
                     if (misreading.isPresent()) {
-                        eventLog.add(
-                                Level.ERROR,
-                                "cannot merge the state of another build's copy into",
-                                merge.id(),
-                                misreading.get());
+                        lostStates.count(
+                                merge.id(), "cannot merge the state of another build's copy: " + misreading.get());
                     } else if (idle.mayEnd(pid)) {
                         Entry copy = receipt.began()
                                 .map(known.get()::withStateOrigin)
@@ -272,8 +264,12 @@ final class Merges {
         Pid pid = running.pid().orElseThrow();
         Set<Ref> before = merged.computeIfAbsent(pid, _ -> new LinkedHashSet<>());
         if (!before.contains(receipt.state())) {
+            boolean dropsOne = hasDefaultMerge(running);
+            if (dropsOne) {
+                lostStates.count(running.id(), "two copies ran, and without a merge method only one state stays");
+            }
             Optional<Token> earlier = receipt.began().filter(began -> began.compareTo(running.began()) < 0);
-            if (earlier.isPresent() && running.claim().takeOvers() == 0 && hasDefaultMerge(running)) {
+            if (earlier.isPresent() && running.claim().takeOvers() == 0 && dropsOne) {
                 List<Ref> ids = new ArrayList<>(receipt.contained());
                 ids.add(receipt.state());
                 requireNonNull(restarter).restartWith(running, state, earlier.get(), ids);

@@ -93,7 +93,7 @@ final class Moves {
         List<Ref> mergedBy(Pid pid);
 
         /// The state with which a child that does not run would start here.
-        Optional<Inheritance> inheritance(Payload key);
+        Optional<Inheritance> inheritance(Entry entry);
 
         /// Replicates pending changes to the peers now, if a child has one.
         void flushIfChanged(Payload key);
@@ -355,7 +355,7 @@ final class Moves {
         boolean running = entry.state() == ChildState.RUNNING;
         Phase phase = stateful ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
         Move move = new Move(entry, target.get(), wish, node.host().clock().nanos(), node.newRef(), phase);
-        move.inheritance = context.inheritance(entry.key());
+        move.inheritance = context.inheritance(entry);
         open.put(entry.key(), move);
         slots.take(move.suspension, move.target);
         Entry leaving = context.change(entry, ChildState.HANDING_OVER, stateful ? entry.pid() : Optional.empty());

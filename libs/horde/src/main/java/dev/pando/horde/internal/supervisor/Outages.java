@@ -2,6 +2,8 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ExitReason;
 import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.spi.Clock;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.SupervisorAccess.Finding;
@@ -12,14 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/// The children that are down, and the states that were lost, for health checks and meters. It outlives the server.
-/// Only the server changes it; any thread may read it.
+/// The children that are down or unsubscribed, and the states that were lost, for health checks and meters. It
+/// outlives the server. Only the server changes it; any thread may read it.
 public final class Outages {
 
     /// A start, a move or a failover without a quorum is over within this time.
     private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
-
-    private static final Duration LOSS_REPORT_PERIOD = Duration.ofMinutes(15);
 
     /// @param cause known only to the child's node
     private record Outage(Entry child, long sinceNanos, Optional<ExitReason> cause) {
@@ -38,14 +38,16 @@ public final class Outages {
         }
     }
 
-    private record Losses(long total, long recent, long lastNanos, String last) {}
-
     private final Clock clock;
     private final ConcurrentMap<String, Outage> outages = new ConcurrentHashMap<>();
-    private volatile Losses losses = new Losses(0, 0, 0, "");
+    /// For each local process, a description of each subscription that it has lost, by its topic.
+    private final ConcurrentMap<Pid, ConcurrentMap<String, String>> unsubscribed = new ConcurrentHashMap<>();
+
+    private final LossLedger losses;
 
     public Outages(Clock clock) {
         this.clock = clock;
+        this.losses = new LossLedger(clock);
     }
 
     void changed(Entry child) {
@@ -69,14 +71,26 @@ public final class Outages {
 
     void clear() {
         outages.clear();
+        unsubscribed.clear();
     }
 
-    void stateLost(String id, ExitReason reason) {
-        losses = new Losses(
-                lostStates() + 1,
-                recentLosses().map(Finding::count).orElse(0L) + 1,
-                clock.nanos(),
-                "'" + id + "': " + reason.describe());
+    void subscriptionLost(String id, WorkerNotice.Unsubscribed notice) {
+        unsubscribed
+                .computeIfAbsent(notice.worker(), _ -> new ConcurrentHashMap<>())
+                .put(
+                        notice.topic(),
+                        "'" + id + "' gets no messages of topic '" + notice.topic() + "': " + notice.why());
+    }
+
+    void resubscribed(Pid worker, String topic) {
+        unsubscribed.computeIfPresent(worker, (_, topics) -> {
+            topics.remove(topic);
+            return topics.isEmpty() ? null : topics;
+        });
+    }
+
+    void ended(Pid worker) {
+        unsubscribed.remove(worker);
     }
 
     public Optional<Finding> down() {
@@ -90,14 +104,14 @@ public final class Outages {
                 .map(example -> new Finding(down.size(), example.describe()));
     }
 
-    public long lostStates() {
-        return losses.total();
+    public Optional<Finding> unsubscribed() {
+        return unsubscribed.values().stream()
+                .flatMap(topics -> topics.values().stream())
+                .min(Comparator.naturalOrder())
+                .map(example -> new Finding(unsubscribed.size(), example));
     }
 
-    public Optional<Finding> recentLosses() {
-        Losses known = losses;
-        return known.recent() > 0 && clock.nanos() - known.lastNanos() < LOSS_REPORT_PERIOD.toNanos()
-                ? Optional.of(new Finding(known.recent(), known.last()))
-                : Optional.empty();
+    public LossLedger losses() {
+        return losses;
     }
 }

@@ -20,6 +20,7 @@ import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Via;
 import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.horde.SupervisorOptions;
 import java.util.Optional;
 import java.util.function.Function;
@@ -81,6 +82,7 @@ public record Server(
                 case IdleChildren.Due _ -> state.checkIdle();
                 case PausedChildren.Expired expired -> state.expired(expired);
                 case Passivation.Answer answer -> state.answered(answer);
+                case WorkerNotice notice -> state.noticed(notice);
                 case Notice _ -> {}
             }
             state.afterMessage();

@@ -198,6 +198,10 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @Requires(Feature.MERGE_RECEIPTS)
     record Merged(String id, Ref state) implements SupervisorProtocol, Cast {}
 
+    /// A peer reports lost states, see [LostStates].
+    @Requires(Feature.COMPLETE_MOVES)
+    record Losses(LossLedger.Series series) implements SupervisorProtocol, Cast {}
+
     /// Timer: ask a moving child again to export its state.
     @WireName("dev.pando.horde.SupervisorProtocol$SuspendAgain")
     record SuspendAgain(String id, long step) implements SupervisorProtocol, Cast {}

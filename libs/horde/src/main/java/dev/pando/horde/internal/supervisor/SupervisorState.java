@@ -19,6 +19,8 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.core.internal.server.WorkerNotice;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
@@ -74,6 +76,7 @@ final class SupervisorState implements Moves.Context {
     private final OtherScopes otherScopes;
     private final RecordStore records;
     private final GroupedLog eventLog;
+    private final LostStates lostStates;
     private final Placer placer;
     private final IdleChildren idle;
     private final PausedChildren paused;
@@ -124,13 +127,14 @@ final class SupervisorState implements Moves.Context {
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
         this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
+        this.lostStates = new LostStates(cluster, directory, gateways.scope(), peers, eventLog);
         this.placer = new Placer(cluster, options, peers, replica, builds, specs, eventLog);
         this.deployCheck = new DeployCheck(node, directory, options, replica, peers, builds, specs, placer);
         this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
         this.paused = new PausedChildren(node, options, records, eventLog);
         this.states = new StateMessages(node, eventLog);
-        this.merges = new Merges(node, replica, peers, specs, idle, states, eventLog);
-        this.losers = new ConflictLosers(node, merges, options.handOver(), eventLog);
+        this.merges = new Merges(node, replica, peers, specs, idle, states, lostStates);
+        this.losers = new ConflictLosers(node, merges, lostStates, options.handOver(), eventLog);
         var slots = new MoveSlots(node.host().clock(), directory.hasWorkers(), peers.labels(), options.drain());
         var waits = new MoveWaits(node.host().clock(), options.drain());
         this.moves = new Moves(node, this, slots, waits, states, options.handOver(), eventLog);
@@ -149,6 +153,7 @@ final class SupervisorState implements Moves.Context {
                 names,
                 specs,
                 directory.outages(),
+                lostStates,
                 eventLog);
         this.suspendedStates = new SuspendedStates(node, replica, records, children);
         this.fenced = new FencedChildren(records, children);
@@ -164,7 +169,8 @@ final class SupervisorState implements Moves.Context {
                 otherScopes,
                 quorum.map(needed -> new PendingTakeOvers(node.name(), needed, this::askToConfirm)));
         this.router = new StartRouter(node.name(), records, peers, placer, specs, pending, children, failover);
-        this.shutdown = new GracefulShutdown(node, supervisor, records, peers, children, moves, merges, losers);
+        this.shutdown =
+                new GracefulShutdown(node, supervisor, records, peers, children, moves, merges, losers, lostStates);
     }
 
     private Optional<Token> askToConfirm(NodeName voter, Entry claimed) {
@@ -178,6 +184,7 @@ final class SupervisorState implements Moves.Context {
     void start() {
         Self.trapExits(true);
         directory.serverStarts();
+        lostStates.start();
         if (directory.hasWorkers()) {
             Pid self = Self.pid();
             NodeLifecycle.of(node).join().afterTreeStart(() -> node.send(self, new IntroductionDue()));
@@ -264,6 +271,8 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.MoveOverdue(String id, long step) -> moves.overdue(id, step);
             case SupervisorProtocol.Merge merge -> merges.receive(merge);
             case SupervisorProtocol.Merged merged -> merges.confirmed(merged);
+            case SupervisorProtocol.Losses(LossLedger.Series series) ->
+                directory.outages().losses().merge(series);
             case SupervisorProtocol.Settled(long change) -> rebalancer.settled(change);
             case SupervisorProtocol.Rebalance _ -> rebalancer.step();
             case SupervisorProtocol.Synced(Sync.Leaving(Pid server, boolean isLastResort)) -> {
@@ -286,7 +295,10 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.ReportFailures failures -> guard.hear(failures);
             case SupervisorProtocol.Ping(Pid asker) -> guard.answer(asker);
             case SupervisorProtocol.Pong(Pid there) -> guard.here(there);
-            case SupervisorProtocol.Flush _ -> records.flush();
+            case SupervisorProtocol.Flush _ -> {
+                records.flush();
+                lostStates.publish();
+            }
             case SupervisorProtocol.Tick _ -> tick();
             case SupervisorProtocol.Retry(String id, long version) -> children.retry(id, version);
             case SupervisorProtocol.ExportAgain(Pid pid) -> losers.exportAgain(pid);
@@ -401,7 +413,7 @@ final class SupervisorState implements Moves.Context {
     }
 
     void ended(Pid pid, ExitReason reason) {
-        losers.ended(pid);
+        losers.ended(pid, reason);
         if (!children.ended(pid, reason)) {
             suspendedStates.ended(pid, reason);
             guard.stopped(pid);
@@ -413,6 +425,10 @@ final class SupervisorState implements Moves.Context {
             children.key(suspended.server())
                     .ifPresent(key -> moves.suspended(key, suspended.id(), suspended.outcome()));
         }
+    }
+
+    void noticed(WorkerNotice notice) {
+        children.noticed(notice);
     }
 
     /// Checks which children are idle.
@@ -498,8 +514,8 @@ final class SupervisorState implements Moves.Context {
     }
 
     @Override
-    public Optional<Inheritance> inheritance(Payload key) {
-        return children.inheritance(key);
+    public Optional<Inheritance> inheritance(Entry entry) {
+        return children.bequest(entry);
     }
 
     @Override
@@ -560,6 +576,7 @@ final class SupervisorState implements Moves.Context {
             otherScopes.sendKnownScopes(introduction);
             rebalancer.membersChanged();
             guard.met(introduction.server());
+            lostStates.met(introduction.server());
             settleAll();
         } else if (hasChanged) {
             capacityChanged();
@@ -671,8 +688,10 @@ final class SupervisorState implements Moves.Context {
     private void giveUp(Entry mine, Entry winner) {
         Optional<Pid> process = mine.pid();
         List<Ref> merged = process.map(merges::mergedBy).orElse(List.of());
+        // The node that has taken it over has counted the loss, unless it runs release 0.6 or earlier.
         if (mine.state() == ChildState.SUSPENDED
                 && mine.isHandoff()
+                && !node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)
                 && winner.claim().takeOvers() > mine.claim().takeOvers()) {
             children.stateLost(mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
         }
@@ -721,6 +740,7 @@ final class SupervisorState implements Moves.Context {
     private void lost(Pid server) {
         List<Entry> orphans = records.orphan(server);
         orphans.forEach(children::settle);
+        failover.countTemporary(orphans);
         log.atLevel(orphans.isEmpty() ? Level.DEBUG : Level.INFO)
                 .log(
                         "{}: {} ran {} of supervisor '{}', which the remaining nodes take over{}",
@@ -770,6 +790,7 @@ final class SupervisorState implements Moves.Context {
         fenced.restartAll();
         failover.claimOrphans();
         eventLog.tick();
+        lostStates.publish();
         failover.forgetUnclaimed(TOMBSTONE_RETENTION);
         Instant now = node.host().clock().now();
         long expired = HybridClock.stamp(now.minus(TOMBSTONE_RETENTION));

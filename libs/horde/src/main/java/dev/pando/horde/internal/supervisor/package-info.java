@@ -23,6 +23,7 @@
 /// - [LocalChildren], [RestartHistory]: start, restart and stop the children of this node
 /// - [PausedChildren]: children that crashed too often, and restart after a pause
 /// - [Outages]: the children that are down and the states that were lost, for health checks
+/// - [LostStates], [LossLedger]: count each lost state once, and replicate the counts
 /// - [IdleChildren]: passivates idle children
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs

@@ -1,0 +1,20 @@
+package dev.pando.core.internal.server;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.Notice;
+import dev.pando.core.Pid;
+
+/// Reports to a distributed supervisor what has happened to one of its local children, for its health checks.
+public sealed interface WorkerNotice extends Notice {
+
+    Pid worker();
+
+    /// The state of a losing copy is lost, because the worker could not read or merge it.
+    record MergeFailed(Pid worker, ExitReason reason) implements WorkerNotice {}
+
+    /// A topic has closed the worker's subscription as too slow.
+    record Unsubscribed(Pid worker, String topic, String why) implements WorkerNotice {}
+
+    /// Reverts [Unsubscribed].
+    record Resubscribed(Pid worker, String topic) implements WorkerNotice {}
+}
