@@ -27,6 +27,7 @@ final class Adoptions {
     private final Peers peers;
     private final Placer placer;
     private final Specs specs;
+    private final FailedRestores restores;
     /// The former owners that wait to learn whether their child has started here.
     private final Map<Payload, Adoption> open = new LinkedHashMap<>();
     /// The former owner's record of each adopted child, kept until the former owner is known to have given the
@@ -35,15 +36,29 @@ final class Adoptions {
 
     /// @param from the server that hands the child over
     /// @param former its record of the child
-    record Adoption(Pid from, Entry former) {}
+    record Adoption(Pid from, Entry former, boolean hasState) {
 
-    Adoptions(Node node, RecordStore records, Replica replica, Peers peers, Placer placer, Specs specs) {
+        static Adoption of(Adopt adopt) {
+            return new Adoption(
+                    adopt.from(), adopt.former(), adopt.inheritance().orElse(null) instanceof Inheritance.Of);
+        }
+    }
+
+    Adoptions(
+            Node node,
+            RecordStore records,
+            Replica replica,
+            Peers peers,
+            Placer placer,
+            Specs specs,
+            FailedRestores restores) {
         this.node = node;
         this.records = records;
         this.replica = replica;
         this.peers = peers;
         this.placer = placer;
         this.specs = specs;
+        this.restores = restores;
     }
 
     /// Claims a child that is handed over, or refuses it.
@@ -63,16 +78,17 @@ final class Adoptions {
         boolean contested = replica.hasRivalThatBeats(key, claim);
         ChildSpec spec = specs.successor(theirs.spec(), Owner.of(theirs));
         boolean isDrained = adopt.cause().filter(Arrival.Cause.DRAINED::equals).isPresent();
-        if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(spec, isDrained)) {
+        boolean isRetry = Adoption.of(adopt).hasState() && restores.retries(theirs);
+        if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(spec, isDrained || isRetry)) {
             refuse(adopt, "does not accept it");
             return false;
         }
         Optional<String> mismatch = mismatch(adopt, spec);
         if (mismatch.isPresent()) {
-            refuse(new Adoption(adopt.from(), theirs), ExitReason.Other.of("on " + node + ", " + mismatch.get()), true);
+            refuse(Adoption.of(adopt), ExitReason.Other.of("on " + node + ", " + mismatch.get()), true);
             return false;
         }
-        open.put(key, new Adoption(adopt.from(), theirs));
+        open.put(key, Adoption.of(adopt));
         former.put(key, theirs);
         records.put(new Entry(
                 key,
@@ -106,7 +122,7 @@ final class Adoptions {
     ///
     /// @param why the reason, as a verb phrase whose subject is this node
     void refuse(Adopt adopt, String why) {
-        refuse(new Adoption(adopt.from(), adopt.former()), ExitReason.Other.of(node.name() + " " + why), false);
+        refuse(Adoption.of(adopt), ExitReason.Other.of(node.name() + " " + why), false);
     }
 
     /// Notifies the former owner that the child does not run here after all.
@@ -123,11 +139,23 @@ final class Adoptions {
 
     /// Notifies the former owner that the child runs here, so that the former owner gives the child up.
     void started(Entry running) {
-        take(running.key())
-                .ifPresent(adoption -> Self.cast(
-                        adoption.from(),
-                        new SupervisorProtocol.Adopted(
-                                running, adoption.former().claim().token())));
+        take(running.key()).ifPresent(adoption -> {
+            if (adoption.hasState()) {
+                restores.succeeded(adoption.former());
+            }
+            Self.cast(
+                    adoption.from(),
+                    new SupervisorProtocol.Adopted(
+                            running, adoption.former().claim().token()));
+        });
+    }
+
+    /// Notifies the former owner that the child has failed to start here.
+    void failed(Adoption adoption, ExitReason reason) {
+        if (adoption.hasState()) {
+            restores.failed(adoption.former(), reason);
+        }
+        refuse(adoption, reason, true);
     }
 
     /// Removes and returns the pending adoption of a child.

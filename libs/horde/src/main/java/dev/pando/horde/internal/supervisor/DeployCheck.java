@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// **Approach.** Only running workers count, and only a node that is not yet in service halts. A halted node takes no
 /// workers, so it gives no other node a reason to halt, and can be removed without a loss. The verdict is computed
-/// anew each second, and ends with its cause.
+/// anew each second, and ends with its cause. Only [FailedRestores] halt a node in service, since no earlier check can
+/// find them.
 final class DeployCheck {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
@@ -38,7 +39,7 @@ final class DeployCheck {
     /// Names the supervisors whose states may be lost, separated by commas.
     private static final String ACCEPT_VARIABLE = "PANDO_ACCEPT_STATE_LOSS";
 
-    private record Finding(boolean halts, String text) {
+    record Finding(boolean halts, String text) {
 
         static Finding of(Change change) {
             return new Finding(change.isBreaking(), Specs.describe(change));
@@ -56,6 +57,7 @@ final class DeployCheck {
     private final Builds builds;
     private final Specs specs;
     private final Placer placer;
+    private final FailedRestores restores;
     /// The children for which the supervisor's function has made a spec, until the node is in service.
     private final Set<String> tried = new HashSet<>();
 
@@ -67,7 +69,8 @@ final class DeployCheck {
             Peers peers,
             Builds builds,
             Specs specs,
-            Placer placer) {
+            Placer placer,
+            FailedRestores restores) {
         this.node = node;
         this.supervisor = directory.supervisor();
         this.readiness = directory.readiness();
@@ -81,6 +84,7 @@ final class DeployCheck {
         this.builds = builds;
         this.specs = specs;
         this.placer = placer;
+        this.restores = restores;
     }
 
     void evaluate() {
@@ -95,6 +99,9 @@ final class DeployCheck {
                     && (!runsWorkers || !peers.isYounger(sample.claim().owner()));
             findings(sample).forEach(finding -> (finding.halts() && mayHalt ? halting : warnings).add(finding.text()));
         }
+
+        restores.findings()
+                .forEach(finding -> (finding.halts() && !acceptsLoss ? halting : warnings).add(finding.text()));
 
         builds.halt(!halting.isEmpty());
         report(

@@ -508,7 +508,7 @@ final class LocalChildren {
             withdraw(key);
             // Assume that the child is still on its former owner, until that node reports otherwise.
             records.hear(adoption.get().former()).flatMap(Replica.Change::after).ifPresent(this::settle);
-            Adoptions.refuse(adoption.get(), reason, true);
+            adoptions.failed(adoption.get(), reason);
         } else if (!local.hasRun) {
             if (reason instanceof ExitReason.Crash) {
                 eventLog.add(Level.WARN, "could not start", entry.id(), reason.describe());

@@ -160,7 +160,7 @@ final class Moves {
         /// The nodes that have refused the child in this round.
         final Set<NodeName> refusedBy = new HashSet<>();
         /// The nodes on which the child did not start.
-        final Set<NodeName> failedOn = new HashSet<>();
+        final Set<NodeName> failedOn = new LinkedHashSet<>();
 
         int rounds;
         int exportRefusals;
@@ -611,6 +611,7 @@ final class Moves {
         Move move = adopting((String) now.key().value(), former);
         if (move != null) {
             heard(now);
+            reportRestored(move, now);
             close(move);
             context.mine(move.key).ifPresent(entry -> context.moved(entry, now));
             move.pid.filter(_ -> !move.ended).ifPresent(pid -> {
@@ -620,6 +621,16 @@ final class Moves {
                 }
             });
             done(move.key);
+        }
+    }
+
+    private void reportRestored(Move move, Entry now) {
+        for (NodeName failed : move.failedOn) {
+            if (hasState(move) && node.understands(failed, Feature.COMPLETE_MOVES)) {
+                context.server(failed)
+                        .ifPresent(server ->
+                                Self.cast(server, new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now))));
+            }
         }
     }
 

@@ -52,7 +52,7 @@ public final class Readiness {
         inService = true;
     }
 
-    /// Whether the node has served as a member of its cluster. It never halts afterwards.
+    /// Whether the node has served as a member of its cluster. Its types never halt it afterwards.
     synchronized boolean isInService() {
         return inService;
     }

@@ -179,6 +179,14 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @WireName("dev.pando.horde.SupervisorProtocol$NotAdopted")
     record NotAdopted(String id, Token former, ExitReason reason, boolean tried) implements SupervisorProtocol, Cast {}
 
+    /// Another node has restored a state with which a child did not start on the receiver, see [FailedRestores].
+    @Requires(Feature.COMPLETE_MOVES)
+    record RestoredElsewhere(String id, Owner by) implements SupervisorProtocol, Cast {}
+
+    /// A halted peer asks for a child, to try its `restore` again.
+    @Requires(Feature.COMPLETE_MOVES)
+    record RetryRestore(String id, NodeName on) implements SupervisorProtocol, Cast {}
+
     /// The state of a copy that lost a conflict after a partition. The receiver merges it into the winner.
     ///
     /// @param receipt the data for the confirmation; empty if either node runs release 0.1, which confirms nothing

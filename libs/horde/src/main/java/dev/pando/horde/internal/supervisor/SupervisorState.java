@@ -71,6 +71,7 @@ final class SupervisorState implements Moves.Context {
     private final Replica replica = new Replica();
     private final Builds builds;
     private final Specs specs;
+    private final FailedRestores restores;
     private final DeployCheck deployCheck;
     private final Peers peers;
     private final OtherScopes otherScopes;
@@ -129,7 +130,8 @@ final class SupervisorState implements Moves.Context {
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
         this.lostStates = new LostStates(cluster, directory, gateways.scope(), peers, eventLog);
         this.placer = new Placer(cluster, options, peers, replica, builds, specs, eventLog);
-        this.deployCheck = new DeployCheck(node, directory, options, replica, peers, builds, specs, placer);
+        this.restores = new FailedRestores(node, replica, peers, placer);
+        this.deployCheck = new DeployCheck(node, directory, options, replica, peers, builds, specs, placer, restores);
         this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
         this.paused = new PausedChildren(node, options, records, eventLog);
         this.states = new StateMessages(node, eventLog);
@@ -139,7 +141,7 @@ final class SupervisorState implements Moves.Context {
         var waits = new MoveWaits(node.host().clock(), options.drain());
         this.moves = new Moves(node, this, slots, waits, states, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
-        this.adoptions = new Adoptions(node, records, replica, peers, placer, specs);
+        this.adoptions = new Adoptions(node, records, replica, peers, placer, specs, restores);
         this.children = new LocalChildren(
                 node,
                 options,
@@ -266,6 +268,15 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Adopted(Entry now, Token former) -> moves.adopted(fromOwner(now), former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
                 moves.notAdopted(id, former, reason, tried);
+            case SupervisorProtocol.RestoredElsewhere(String id, Owner by) -> {
+                if (restores.restoredElsewhere(id, by)) {
+                    deployCheck.evaluate();
+                }
+            }
+            case SupervisorProtocol.RetryRestore(String id, NodeName on) -> {
+                moves.wantUnlessBusy(new Payload(id), Optional.of(on), () -> {});
+                moves.advance();
+            }
             case SupervisorProtocol.OfferAgain(String id, long step) -> moves.offerAgain(id, step);
             case SupervisorProtocol.SuspendAgain(String id, long step) -> moves.suspendAgain(id, step);
             case SupervisorProtocol.MoveOverdue(String id, long step) -> moves.overdue(id, step);
@@ -779,6 +790,7 @@ final class SupervisorState implements Moves.Context {
         pending.expire(node.host().clock().nanos());
         arrivals.release();
         records.askOverdue();
+        restores.tick();
         deployCheck.evaluate();
         checkQuorum();
         guard.tick();

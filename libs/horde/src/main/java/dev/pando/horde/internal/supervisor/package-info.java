@@ -48,6 +48,7 @@
 /// - [WorkerBuild], [Builds]: the types of each node's workers, and their comparisons
 /// - [Specs]: which spec this node runs, and which nodes can run one
 /// - [DeployCheck], [Readiness]: halt a new node whose build would lose running workers
+/// - [FailedRestores]: finds the kinds of workers that this build cannot restore
 ///
 /// Scopes:
 /// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them
