@@ -81,6 +81,7 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
     interface Observer {
         default void initialized(String id) {}
 
+        /// Throws to fail the restore.
         default void restored(String id, Set<String> events) {}
 
         default void handled(String id, String event) {}
@@ -110,7 +111,7 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
             Router<String> router = Router.byKey(workers, id -> ChildSpec.of(id, byId.apply(id)));
             var services =
                     new Services(workers, router, topics.topic(CHANNEL, Announce.class), groups, names, observer);
-            cluster.node().addResources(Resources.of(services));
+            cluster.node().addResources(Resources.of(services, topics));
             cluster.node().start(Supervisor.of(Strategy.REST_FOR_ONE, topics, groups, names, workers));
             return services;
         }

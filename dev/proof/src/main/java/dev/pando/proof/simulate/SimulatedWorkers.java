@@ -3,15 +3,19 @@ package dev.pando.proof.simulate;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.cluster.Cluster;
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
+import dev.pando.horde.Child;
+import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Redistribution;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.proof.simulate.OrdinaryWorker.Services;
 import dev.pando.proof.simulate.OrdinaryWorker.Trait;
 import dev.pando.testkit.SimulatedNodes;
@@ -29,10 +33,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Generated [OrdinaryWorker]s under load, through restarts, scaling, drains and pauses, with or without a quorum.
+/// Generated [OrdinaryWorker]s under load, through restarts, scaling, drains, pauses, crashes and broken builds, with
+/// or without a quorum. Each run ends with the [LimitCrossings].
 ///
 /// Unless a worker crashes, it keeps its state and handles no message twice. Only a waiting call may fail, and every
-/// worker runs in the end.
+/// worker runs in the end. Each node reports as many lost states as were reset, and after a node's crash at least that
+/// many.
 final class SimulatedWorkers {
 
     private static final int WORKERS = 12;
@@ -49,7 +55,9 @@ final class SimulatedWorkers {
         DRAIN,
         PAUSE,
         QUORUM_GAP,
-        OUTAGE
+        OUTAGE,
+        CRASH,
+        BROKEN_BUILD
     }
 
     private final Trial trial;
@@ -62,6 +70,9 @@ final class SimulatedWorkers {
     /// The nodes that a load balancer sends requests to.
     private final Set<Node> serving = new LinkedHashSet<>();
     private int requests;
+    private boolean hasCrashed;
+    /// Whether a node that starts now has a broken build.
+    private boolean deploysBrokenBuild;
 
     SimulatedWorkers(Trial trial) {
         this.trial = trial;
@@ -78,15 +89,17 @@ final class SimulatedWorkers {
     }
 
     void run() {
-        SupervisorOptions passive =
-                SupervisorOptions.of(hasQuorum ? Placement.quorum("n1", "n2", "n3") : Placement.consistentHash());
+        Duration drain = Duration.ofSeconds(random.nextInt(4, 21));
+        SupervisorOptions passive = SupervisorOptions.of(
+                        hasQuorum ? Placement.quorum("n1", "n2", "n3") : Placement.consistentHash())
+                .drain(drain);
         SupervisorOptions options = random.nextBoolean()
                 ? passive
                 : passive.redistribution(Redistribution.active(50, Duration.ofSeconds(1)));
         try (SimulatedNodes<Services> nodes = SimulatedNodes.start(
                 simulation,
                 VOTERS.size(),
-                Protocols.of(OrdinaryWorker.class),
+                Protocols.of(OrdinaryWorker.class, LimitProbe.class, LimitProbe.Result.class),
                 Resources::none,
                 (_, cluster) -> boot(cluster, options))) {
             awaitReady(nodes);
@@ -107,12 +120,33 @@ final class SimulatedWorkers {
             trial.converge(nodes, TIMEOUT, CHECK_INTERVAL, () -> Trial.answered(nodes, waiting));
             nodes.runFor(Duration.ofSeconds(3));
             workers.values().forEach(journal::checkBroadcasts);
+            crossLimits(nodes, drain);
+            checkReportedLosses(nodes);
             nodes.require(new Verdict(journal.faults));
         }
     }
 
     private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
+    }
+
+    private void crossLimits(SimulatedNodes<Services> nodes, Duration drain) {
+        List<String> alive = new ArrayList<>(
+                nodes.alive().stream().map(TestCluster.Member::name).toList());
+        String leaving = alive.remove(random.nextInt(alive.size()));
+        new LimitCrossings(nodes, leaving, pick(alive), journal).run(drain, () -> shutDown(nodes, leaving));
+    }
+
+    private void checkReportedLosses(SimulatedNodes<Services> nodes) {
+        awaitSettled(nodes);
+        nodes.runFor(Duration.ofSeconds(2));
+        for (var member : nodes.alive()) {
+            var finding = SupervisorAccess.recentLosses(member.app().workers());
+            long reported = finding.map(SupervisorAccess.Finding::count).orElse(0L);
+            if (hasCrashed ? reported < journal.resets : reported != journal.resets) {
+                journal.fault(journal.resets + " states were reset, and " + member.name() + " reports " + finding);
+            }
+        }
     }
 
     // ---- operations
@@ -154,6 +188,8 @@ final class SimulatedWorkers {
                     riskQuorum(nodes, () -> restartTwoVoters(nodes));
                 }
             }
+            case CRASH -> crash(nodes, chosen);
+            case BROKEN_BUILD -> deployBrokenBuild(nodes, chosen);
             case OUTAGE -> {
                 journal.isOutage = true;
                 simulation.after(Duration.ofSeconds(4 + random.nextInt(8)), () -> journal.isOutage = false);
@@ -165,6 +201,60 @@ final class SimulatedWorkers {
         serving.remove(nodes.member(name).node());
         nodes.shutDown(name);
         journal.gapSince(simulation.nanos() - IN_FLIGHT.toNanos());
+    }
+
+    private void crash(SimulatedNodes<Services> nodes, String name) {
+        // The survivors cannot report a reset of the node's last milliseconds.
+        awaitSettled(nodes);
+        nodes.runFor(IN_FLIGHT);
+        hasCrashed = true;
+        journal.isAfterCrash = true;
+        riskQuorum(nodes, () -> {
+            nodes.crash(name);
+            nodes.runFor(Duration.ofMillis(random.nextInt(5_000)));
+            nodes.restart(name);
+        });
+        journal.isAfterCrash = false;
+    }
+
+    /// Adds a node on which each `restore` throws, and drains an old one. Then either the cause ends, as that of an
+    /// outage does, or the deploy is rolled back.
+    private void deployBrokenBuild(SimulatedNodes<Services> nodes, String old) {
+        deploysBrokenBuild = true;
+        var added = nodes.addNode();
+        awaitReady(nodes);
+        deploysBrokenBuild = false;
+        awaitSettled(nodes);
+        DistributedSupervisor draining = nodes.member(old).app().workers();
+        Set<String> failed = requireNonNull(journal.brokenBuilds.get(added.node()));
+        List<String> drained = draining.children().stream()
+                .filter(child -> child.owner().name().equals(old))
+                .map(Child::id)
+                .toList();
+        failed.clear();
+        drain(nodes, nodes.member(old));
+        long proofs = drained.stream().filter(failed::contains).count();
+        nodes.runFor(Duration.ofSeconds(2));
+
+        Optional<String> halt = haltOf(nodes, added);
+        if (proofs >= 3
+                ? halt.filter(why -> why.contains(WorkerJournal.BROKEN_RESTORE)).isEmpty()
+                : failed.size() < 3 && halt.isPresent()) {
+            journal.fault("after the failed restores of " + failed + ", the halt of " + added.name() + " is " + halt);
+        }
+        if (random.nextBoolean()) {
+            journal.brokenBuilds.clear();
+            for (int i = 0; i < TIMEOUT.toSeconds() && haltOf(nodes, added).isPresent(); i++) {
+                nodes.runFor(Duration.ofSeconds(1));
+            }
+            haltOf(nodes, added).ifPresent(why -> journal.fault(added.name() + " stays halted: " + why));
+        }
+        shutDown(nodes, added.name());
+    }
+
+    private static Optional<String> haltOf(SimulatedNodes<Services> nodes, TestCluster.Member<Services> member) {
+        return nodes.call(
+                member.node(), () -> SupervisorAccess.typesProblem(member.app().workers()));
     }
 
     private static void drain(SimulatedNodes<Services> nodes, TestCluster.Member<Services> member) {
@@ -255,6 +345,10 @@ final class SimulatedWorkers {
     // ---- load
 
     private Services boot(Cluster cluster, SupervisorOptions options) {
+        ClusterAccess.limitMessages(cluster, LimitCrossings.MESSAGE_BYTES_MAX);
+        if (deploysBrokenBuild) {
+            journal.brokenBuilds.put(cluster.node(), new LinkedHashSet<>());
+        }
         Services services = Services.start(cluster, options, id -> requireNonNull(workers.get(id)), journal);
         Node node = cluster.node();
         node.spawn(() -> {

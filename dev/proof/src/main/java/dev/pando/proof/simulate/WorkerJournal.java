@@ -1,5 +1,6 @@
 package dev.pando.proof.simulate;
 
+import dev.pando.core.Node;
 import dev.pando.core.Self;
 import dev.pando.proof.simulate.OrdinaryWorker.Trait;
 import dev.pando.testkit.Simulation;
@@ -13,6 +14,8 @@ import java.util.Set;
 
 /// Records what the workers of a simulation handle, and finds lost states and doubled or lost messages.
 final class WorkerJournal implements OrdinaryWorker.Observer {
+
+    static final String BROKEN_RESTORE = "the level must be positive";
 
     private record Broadcast(String event, Trait audience, long nanos) {}
 
@@ -34,13 +37,25 @@ final class WorkerJournal implements OrdinaryWorker.Observer {
     /// Whether a node may lose its quorum. It then has to kill a worker that is blocked in its handler.
     boolean isQuorumAtRisk;
 
+    /// Whether a node has just crashed. That resets its workers, and those that are linked to them.
+    boolean isAfterCrash;
+
+    /// The nodes on which each `restore` throws, with the workers for which it has.
+    final Map<Node, Set<String>> brokenBuilds = new LinkedHashMap<>();
+
+    /// How often a worker that had run before has started with `init`.
+    int resets;
+
     WorkerJournal(Simulation simulation) {
         this.simulation = simulation;
     }
 
     @Override
     public void initialized(String id) {
-        boolean wasKilled = blocked.remove(id) && isQuorumAtRisk;
+        if (handled.containsKey(id)) {
+            resets++;
+        }
+        boolean wasKilled = (blocked.remove(id) && isQuorumAtRisk) || isAfterCrash;
         if (wasKilled || crashed.contains(id)) {
             everReset.add(id);
         } else if (!eventsOf(id).isEmpty()) {
@@ -52,6 +67,11 @@ final class WorkerJournal implements OrdinaryWorker.Observer {
 
     @Override
     public void restored(String id, Set<String> events) {
+        Set<String> failed = brokenBuilds.get(Self.node());
+        if (failed != null) {
+            failed.add(id);
+            throw new IllegalArgumentException(BROKEN_RESTORE);
+        }
         if (!events.equals(eventsOf(id))) {
             fault(id + " resumes with " + events.size() + " of " + eventsOf(id).size() + " events");
         }
