@@ -31,7 +31,7 @@ final class Redaction {
     /// Matches up to where any text quotes an exception.
     private static final Pattern BEFORE_EXCEPTION =
             Pattern.compile("(check has failed|function has failed on \\S+|is not repeated|of another build): "
-                    + "|(?<![\\w.$])(?=[\\w.$]+(Exception|Error): )");
+                    + "|has failed here, first for '(?s:.*?)': " + "|(?<![\\w.$])(?=[\\w.$]+(Exception|Error): )");
 
     /// The checks that name a process in quotes, and then any exit reason after a colon.
     private static final Pattern PROCESS_CHECKS = Pattern.compile(".*\\.(workers-down|states-lost|running)|singletons");

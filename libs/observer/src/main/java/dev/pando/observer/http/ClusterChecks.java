@@ -118,6 +118,14 @@ final class ClusterChecks {
                                 + down.example());
     }
 
+    static Optional<String> unsubscribed(DistributedSupervisor supervisor) {
+        return SupervisorAccess.unsubscribed(supervisor)
+                .map(found -> (found.count() == 1
+                                ? "1 worker was unsubscribed. "
+                                : found.count() + " workers were unsubscribed. For example, ")
+                        + found.example());
+    }
+
     static Optional<String> lostStates(DistributedSupervisor supervisor) {
         return SupervisorAccess.recentLosses(supervisor)
                 .map(lost -> (lost.count() == 1

@@ -150,10 +150,11 @@ public final class HealthChecks implements MeterBinder {
     /// |---|---|---|
     /// | `NAME.majority` | critical | this node sees no majority of the voters |
     /// | `NAME.placement` | critical | the supervisor does not run here, or all nodes are drained |
-    /// | `NAME.types` | critical | this node is new, and would lose or misread running workers |
+    /// | `NAME.types` | critical | this node is new, and would lose, misread or fail to restore running workers |
     /// | `NAME.builds` | warning | this build could not take over other nodes' workers unchanged |
     /// | `NAME.workers-down` | warning | a worker on any node is paused, or has not run for 5 seconds |
-    /// | `NAME.states-lost` | warning | this node has counted a state as lost in the last 15 minutes |
+    /// | `NAME.states-lost` | warning | any node has counted a state as lost in the last 15 minutes |
+    /// | `NAME.unsubscribed` | warning | a topic has unsubscribed a worker of this node as too slow |
     /// | `NAME.drained` | info | this node is drained |
     public HealthChecks supervisor(DistributedSupervisor supervisor) {
         HealthChecks more = with(NodeChecks.of(supervisor, node));

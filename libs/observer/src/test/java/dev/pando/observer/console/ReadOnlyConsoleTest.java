@@ -152,6 +152,7 @@ final class ReadOnlyConsoleTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         carts.states-lost | 1 worker has lost its state: 'ada':
         carts.types       | the supervisor's function has failed on beta@localhost:
+        carts.builds      | Each restore of shop.Cart has failed here, first for 'ada':
         clock.running     | singleton 'clock' has not been running for 20 s:
         schedules         | report: the run has failed, and is not repeated:
         entities.commits  | its write has thrown java.lang.IllegalStateException:

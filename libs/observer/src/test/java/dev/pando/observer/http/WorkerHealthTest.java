@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.topics.Topics;
 import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.GenServer;
@@ -11,6 +12,7 @@ import dev.pando.core.Handoff;
 import dev.pando.core.Node;
 import dev.pando.core.Protocols;
 import dev.pando.core.Restart;
+import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
@@ -19,6 +21,7 @@ import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Poll;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,24 @@ final class WorkerHealthTest {
         }
     }
 
+    record Stuck() implements GenServer<Fail, Integer> {
+        @Override
+        public int mailboxMax() {
+            return 1;
+        }
+
+        @Override
+        public Integer init() {
+            return 0;
+        }
+
+        @Override
+        public Step<Integer> handle(Fail fail, Integer state) {
+            Self.sleep(TIMEOUT);
+            return Step.noReply(state);
+        }
+    }
+
     private final List<Integer> ports = FreePorts.take(2);
 
     private DistributedSupervisor join(Node node, int index) {
@@ -62,7 +83,7 @@ final class WorkerHealthTest {
     }
 
     @Test
-    void checksAndMetersNameADownWorkerAndALostState() {
+    void checksAndMetersNameADownWorkerAndALostState() throws InterruptedException {
         try (Node alpha = Node.start("alpha", Protocols.of(Room.class));
                 Node beta = Node.start("beta", Protocols.of(Room.class))) {
             DistributedSupervisor leaving = join(alpha, 0);
@@ -75,17 +96,39 @@ final class WorkerHealthTest {
                     staying.lookup("hall").isPresent() && health.problems().isEmpty());
 
             assertThat(leaving.drain(TIMEOUT)).isZero();
+            assertThat(health.problems())
+                    .singleElement()
+                    .asString()
+                    .contains("rooms.states-lost", "'hall'", "cannot export");
             beta.cast(staying.via("hall"), new Fail());
 
             Poll.eventually(() -> assertThat(health.problems())
                     .allMatch(problem -> problem.severity() == HealthProblem.Severity.WARNING)
                     .map(HealthProblem::toString)
                     .satisfiesExactly(
-                            lost -> assertThat(lost).contains("rooms.states-lost", "'hall'", "cannot export"),
+                            lost -> assertThat(lost).contains("rooms.states-lost", "'hall'", "cannot handle"),
                             down -> assertThat(down).contains("rooms.workers-down", "'hall'", "cannot handle")));
             assertThat(meters.get("pando.workers.down").gauge().value()).isOne();
             assertThat(meters.get("pando.workers.states.lost").functionCounter().count())
-                    .isOne();
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void checkNamesAnUnsubscribedWorker() {
+        try (Node node = Node.start("alpha", Protocols.of(Stuck.class))) {
+            Cluster cluster = Cluster.join(node, ClusterConfig.of("game").listen("127.0.0.1", ports.getFirst()));
+            DistributedSupervisor rooms = DistributedSupervisor.start(cluster, "rooms", Placement.consistentHash());
+            var topic = Topics.start(cluster).topic("prices", Fail.class);
+            topic.subscribe(rooms.startOrGet(ChildSpec.of("hall", new Stuck())).pid());
+
+            Collections.nCopies(5, new Fail()).forEach(topic::publish);
+
+            Poll.eventually(
+                    () -> assertThat(HealthChecks.of(node).supervisor(rooms).problems())
+                            .singleElement()
+                            .asString()
+                            .contains("rooms.unsubscribed", "'hall'", "'prices'"));
         }
     }
 }
