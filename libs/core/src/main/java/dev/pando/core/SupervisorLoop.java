@@ -64,6 +64,7 @@ final class SupervisorLoop implements Loop {
             for (ChildSpec spec : supervisor.children()) {
                 Child child = new Child(spec);
                 start(child);
+                hold.ifPresent(Join.Hold::renew);
                 if (isKept(child)) {
                     children.add(child);
                 }

@@ -24,7 +24,7 @@ import org.slf4j.event.Level;
 /// call waits for half of its timeout. It then *waives* the holds, so that later calls do not wait again.
 public final class Join {
 
-    /// How long a hold lasts at most.
+    /// How long a hold lasts without progress.
     public static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
@@ -45,7 +45,7 @@ public final class Join {
         /// For a tree, how many of its searches have yet to open their own holds.
         private final AtomicLong searches;
 
-        private final long deadlineNanos = now() + TIMEOUT.toNanos();
+        private volatile long deadlineNanos = now() + TIMEOUT.toNanos();
         private volatile boolean seesPeer;
         private volatile boolean waived;
 
@@ -57,6 +57,11 @@ public final class Join {
 
         private boolean discovers() {
             return searches.get() > 0;
+        }
+
+        /// Restarts the timeout, because the tree has started another child.
+        public void renew() {
+            deadlineNanos = now() + TIMEOUT.toNanos();
         }
 
         /// Reports whether a node of the cluster has answered, and is not connected yet.
