@@ -6,6 +6,7 @@ import dev.pando.cluster.Cluster;
 import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.core.ExitException;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
@@ -210,8 +211,16 @@ final class SimulatedWorkers {
         hasCrashed = true;
         journal.isAfterCrash = true;
         riskQuorum(nodes, () -> {
+            NodeName crashed = nodes.member(name).node().name();
             nodes.crash(name);
             nodes.runFor(Duration.ofMillis(random.nextInt(5_000)));
+            // Survivors that disagree about the members may each start a copy, and the journal models only one.
+            if (!nodes.until(
+                    () -> nodes.alive().stream()
+                            .noneMatch(member -> member.cluster().nodes().contains(crashed)),
+                    TIMEOUT)) {
+                journal.fault("the crash of " + name + " is not detected");
+            }
             nodes.restart(name);
         });
         journal.isAfterCrash = false;
