@@ -114,6 +114,17 @@ final class ProcessInternals extends ProcessAccess {
     }
 
     @Override
+    public List<Down> waitingDowns() {
+        List<Down> found = new ArrayList<>();
+        requireNonNull(Self.orNull()).mailbox.forEach(item -> {
+            if (item instanceof Down down) {
+                found.add(down);
+            }
+        });
+        return found;
+    }
+
+    @Override
     public MailboxCounts mailbox(Node node, Pid process) {
         LocalProcess local = node.here(process);
         return local == null

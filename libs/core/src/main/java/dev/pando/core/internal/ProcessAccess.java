@@ -2,6 +2,7 @@ package dev.pando.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.Down;
 import dev.pando.core.Exported;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -115,6 +116,9 @@ public abstract class ProcessAccess {
 
     /// Sends a notice to the distributed supervisor of a local process, and returns whether there is one.
     public abstract boolean report(Node node, WorkerNotice notice);
+
+    /// The `Down` signals in the mailbox of the calling process. They stay there.
+    public abstract List<Down> waitingDowns();
 
     /// Both counters are 0 if the process has ended.
     public abstract MailboxCounts mailbox(Node node, Pid process);

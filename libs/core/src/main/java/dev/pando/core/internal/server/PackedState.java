@@ -77,6 +77,15 @@ public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subs
         }
     }
 
+    /// The size of the serialized values.
+    public long bytes() {
+        long bytes = state.length;
+        for (Answer answer : answers) {
+            bytes += answer.value().length;
+        }
+        return bytes;
+    }
+
     public PackedState with(List<Answer> others) {
         return new PackedState(state, others, subscriber, broadcasts);
     }

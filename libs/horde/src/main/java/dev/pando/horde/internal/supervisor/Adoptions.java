@@ -169,8 +169,7 @@ final class Adoptions {
         former.remove(key);
     }
 
-    /// Forgets the former owners whose tombstones are older than a timestamp. Without its tombstone, a former owner
-    /// would seem to hold the child again, which could then never move.
+    /// Forgets the former owners whose tombstones are older than a timestamp, and so have reached all nodes.
     void forgetFormerOwners(long before) {
         former.values()
                 .removeIf(theirs -> replica.tombstonesOf(theirs.key()).stream()

@@ -35,7 +35,13 @@ public record ConsistentHash() implements Placement {
 
     /// The candidate with the highest hash of node, id and random draw.
     static Optional<NodeName> heaviest(String id, long draw, List<Candidate> candidates) {
-        return weighed(id, draw, candidates).max(BY_WEIGHT).map(Weighed::node);
+        long key = fnv1a(id) ^ mix(draw);
+        Weighed best = null;
+        for (Candidate candidate : candidates) {
+            var next = new Weighed(weight(key, candidate.node()), candidate);
+            best = best == null || BY_WEIGHT.compare(next, best) > 0 ? next : best;
+        }
+        return Optional.ofNullable(best).map(Weighed::node);
     }
 
     /// The process with the highest hash for the key. The result is the same on every node, and does not depend on

@@ -11,6 +11,8 @@ import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,7 +25,7 @@ import java.util.Set;
 final class Failover {
 
     /// The longest expected delay of an owner's update about a child.
-    private static final Duration UPDATE_DELAY_MAX = Duration.ofSeconds(10);
+    static final Duration UPDATE_DELAY_MAX = Duration.ofSeconds(10);
 
     private final Node node;
     private final RecordStore records;
@@ -38,6 +40,11 @@ final class Failover {
     private final Optional<PendingTakeOvers> takeOvers;
     /// The ownerless children that no node is going to take over, each with the time when that was first noticed.
     private final Map<Payload, Long> unclaimed = new LinkedHashMap<>();
+
+    private final Slices candidates;
+    /// The candidates that are offered to their assigned nodes if this is not the one.
+    private final Set<Payload> toOffer = new HashSet<>();
+    private final Map<Pid, List<Entry>> offers = new LinkedHashMap<>();
 
     Failover(
             Node node,
@@ -60,6 +67,7 @@ final class Failover {
         this.guard = guard;
         this.otherScopes = otherScopes;
         this.takeOvers = takeOvers;
+        this.candidates = new Slices(node.host().clock(), this::claimOrOffer, this::sendOffers);
     }
 
     /// Makes this node the owner of a child that has none. The caller must start it.
@@ -126,40 +134,46 @@ final class Failover {
     /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children
     /// to their assigned nodes, which may not have their records.
     void claimOrphans() {
-        claim(replica.orphans()).forEach(peers::offer);
+        List<Payload> orphans = replica.orphans().stream().map(Entry::key).toList();
+        toOffer.addAll(orphans);
+        claim(orphans);
     }
 
-    /// Claims those of the given ownerless children that the placement assigns to this node.
-    ///
-    /// @return the other ownerless children, by the servers of their assigned nodes
-    Map<Pid, List<Entry>> claim(List<Entry> orphans) {
-        Map<Pid, List<Entry>> offers = new LinkedHashMap<>();
-        if (!peers.isInformed()) {
-            return offers;
+    /// Claims those of the given children that are ownerless, and that the placement assigns to this node.
+    void claim(Collection<Payload> keys) {
+        keys.forEach(candidates::add);
+        candidates.run();
+    }
+
+    private void claimOrOffer(Payload key) {
+        boolean mayOffer = toOffer.remove(key);
+        Entry orphan = records.get(key)
+                .filter(entry -> mayOffer ? entry.yields() : entry.isLost())
+                .orElse(null);
+        if (orphan == null
+                || !peers.isInformed()
+                || isKept(orphan)
+                || orphan.isTemporary()
+                || peers.isAboutToMeet(orphan.claim().owner())
+                || !mayClaim(Optional.of(orphan))
+                || dropIfUnrunnable(orphan)) {
+            return;
         }
-        for (Entry orphan : orphans) {
-            if (isKept(orphan)
-                    || orphan.isTemporary()
-                    || peers.isAboutToMeet(orphan.claim().owner())
-                    || !mayClaim(Optional.of(orphan))) {
-                continue;
+        Optional<NodeName> chosen = placer.place(orphan.spec());
+        if (chosen.filter(node.name()::equals).isPresent()) {
+            if (claim(orphan.spec())) {
+                takeOver(orphan);
             }
-            if (dropIfUnrunnable(orphan)) {
-                continue;
-            }
-            ChildSpec spec = orphan.spec();
-            Optional<NodeName> chosen = placer.place(spec);
-            if (chosen.filter(node.name()::equals).isPresent()) {
-                if (claim(spec)) {
-                    takeOver(orphan);
-                }
-            } else {
-                chosen.flatMap(peers::on)
-                        .ifPresent(server -> offers.computeIfAbsent(server, _ -> new ArrayList<>())
-                                .add(orphan));
-            }
+        } else if (mayOffer) {
+            chosen.flatMap(peers::on)
+                    .ifPresent(server -> offers.computeIfAbsent(server, _ -> new ArrayList<>())
+                            .add(orphan));
         }
-        return offers;
+    }
+
+    private void sendOffers() {
+        offers.forEach(peers::offer);
+        offers.clear();
     }
 
     /// Forgets an ownerless child that no node can run, so that the next request brings a spec. Each node does that

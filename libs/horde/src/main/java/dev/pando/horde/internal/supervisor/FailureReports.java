@@ -33,9 +33,19 @@ final class FailureReports {
     ///
     /// @param missing the last owners of children that no living node owns; the receiver starts to track them too
     /// @param released the owners that have been unreachable for the margin
+    /// @param brief the lost nodes that were connected too briefly to count this one for a quorum; empty from
+    ///     release 0.6
     @WireName("dev.pando.horde.Absences$Statement")
-    record Report(List<Owner> missing, List<Owner> released) {
+    record Report(List<Owner> missing, List<Owner> released, List<Owner> brief) {
         static final Report NOTHING = new Report(List.of(), List.of());
+
+        Report(List<Owner> missing, List<Owner> released) {
+            this(missing, released, List.of());
+        }
+
+        Report with(List<Owner> briefOnes) {
+            return new Report(missing, released, briefOnes);
+        }
     }
 
     /// With the quorum's own margin for all owners.
@@ -89,6 +99,18 @@ final class FailureReports {
     /// Whether a majority of the voters has released an owner, as far as is known here.
     boolean isReleased(Owner owner, long nowNanos) {
         return quorum.isMetBy(releasedBy(owner, nowNanos));
+    }
+
+    /// Whether a node that was connected to this one only briefly cannot have had a quorum: each majority
+    /// includes a voter that reports the same.
+    boolean neverHadQuorum(Owner brief) {
+        Set<NodeName> by = new LinkedHashSet<>(List.of(self));
+        heard.forEach((node, report) -> {
+            if (report.brief().contains(brief)) {
+                by.add(node);
+            }
+        });
+        return quorum.isMetBy(by);
     }
 
     /// The nodes that have released an owner.

@@ -42,6 +42,10 @@ interface Guard {
 
     default void check(Consumer<QuorumGuard> onLost, Consumer<QuorumGuard> onReached) {}
 
+    default boolean isCheckOverdue() {
+        return false;
+    }
+
     default void tick() {}
 
     default void met(Pid server) {}

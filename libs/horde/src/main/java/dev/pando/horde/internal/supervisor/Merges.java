@@ -44,6 +44,12 @@ final class Merges {
 
     private static final Duration HELD_MAX = Duration.ofMinutes(10);
 
+    /// Each move adds an id, so only the latest ones move along.
+    private static final int IDS_MAX = 32;
+
+    /// @param ids the oldest first
+    private record MergedIds(List<Ref> ids, long changedNanos) {}
+
     private final Node node;
     private final Replica replica;
     private final Peers peers;
@@ -53,7 +59,7 @@ final class Merges {
     private final StateMessages messages;
     private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
     /// The ids of the states that each local process has merged.
-    private final Map<Pid, Set<Ref>> merged = new LinkedHashMap<>();
+    private final Map<Pid, MergedIds> merged = new LinkedHashMap<>();
 
     private @Nullable Restarter restarter;
 
@@ -262,7 +268,7 @@ final class Merges {
     /// @return `false` if the child restarts first
     private boolean merge(Entry running, Exported state, Receipt receipt) {
         Pid pid = running.pid().orElseThrow();
-        Set<Ref> before = merged.computeIfAbsent(pid, _ -> new LinkedHashSet<>());
+        Set<Ref> before = new LinkedHashSet<>(mergedBy(pid));
         if (!before.contains(receipt.state())) {
             boolean dropsOne = hasDefaultMerge(running);
             if (dropsOne) {
@@ -277,8 +283,9 @@ final class Merges {
             }
             HandOver.merge(node, pid, state);
         }
-        before.add(receipt.state());
         before.addAll(receipt.contained());
+        before.add(receipt.state());
+        merged.put(pid, new MergedIds(List.copyOf(before), node.host().clock().nanos()));
         return true;
     }
 
@@ -292,13 +299,18 @@ final class Merges {
     /// Notes the ids of the states that were merged into a process's initial state.
     void inherited(Pid pid, List<Ref> contained) {
         if (!contained.isEmpty()) {
-            merged.put(pid, new LinkedHashSet<>(contained));
+            List<Ref> latest = contained.subList(Math.max(0, contained.size() - IDS_MAX), contained.size());
+            merged.put(
+                    pid, new MergedIds(List.copyOf(latest), node.host().clock().nanos()));
         }
     }
 
-    /// The ids of the losing copies' states that a process has merged.
+    /// The ids of the losing copies' states that a process has merged, while a node may still hold one of them.
     List<Ref> mergedBy(Pid pid) {
-        return List.copyOf(merged.getOrDefault(pid, Set.of()));
+        MergedIds known = merged.get(pid);
+        return known == null || node.host().clock().nanos() - known.changedNanos() > HELD_MAX.toNanos()
+                ? List.of()
+                : known.ids();
     }
 
     /// Forgets a process that is no longer a child.

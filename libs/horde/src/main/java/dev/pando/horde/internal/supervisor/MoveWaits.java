@@ -44,6 +44,11 @@ final class MoveWaits {
         return Duration.ofNanos(Math.clamp(endNanos - clock.nanos(), 0, baseNanos()));
     }
 
+    /// How long a busy child keeps its reservation in the [MoveFlow].
+    Duration reservation() {
+        return Duration.ofNanos(baseNanos() / 4);
+    }
+
     /// The end of the wait for replies, for a move that is requested now.
     ///
     /// @param timeout how long a caller waits for the move

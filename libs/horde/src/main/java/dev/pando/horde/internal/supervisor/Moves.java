@@ -18,6 +18,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
@@ -35,6 +36,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -49,7 +51,7 @@ import org.slf4j.event.Level;
 /// same state to the next node instead. It drops the state only if no node accepts it.
 ///
 /// [MoveWaits] limits how long a child may work off its mailbox and send its deferred replies.
-/// [MoveSlots] limits how many moves begin at once.
+/// [MoveFlow] limits how many moves begin at once.
 ///
 /// **Invariant.** The former owner's [Claim] wins until that owner gives it up. If the confirmation is lost and
 /// both nodes run the child, the copy on this node wins, as after a partition.
@@ -65,6 +67,13 @@ final class Moves {
     /// Outside of a drain, a move aborts at its timeout. So slow moves must not pile up at their target.
     private static final int OPEN_WITHOUT_DRAIN_MAX = 256;
 
+    /// Beyond this backlog, other nodes learn only of the end of each move, and not of its beginning.
+    private static final int ANNOUNCED_BACKLOG_MAX = 256;
+
+    /// Timer: see [MoveFlow#skipIfBusy] and [MoveFlow#expire]. The moves of a batch share their timers, which would
+    /// otherwise outnumber their messages.
+    record FlowTimer(List<Ref> moves, boolean expires) implements Notice {}
+
     /// Timer: the children of a batch have had their time for their mailboxes.
     record ExportsDue(List<ExportDue> exports) implements Notice {}
 
@@ -75,8 +84,10 @@ final class Moves {
 
         Optional<Entry> mine(Payload key);
 
-        /// Changes the record of a child.
-        Entry change(Entry entry, ChildState state, Optional<Pid> pid);
+        /// Marks a child as moving.
+        ///
+        /// @param announces whether the other nodes learn of that
+        Entry handingOver(Entry entry, Optional<Pid> pid, boolean announces);
 
         /// Whether other nodes may believe that a child still belongs to its previous owner. They would then
         /// refuse to adopt it from this node.
@@ -115,16 +126,20 @@ final class Moves {
     private final Duration timeout;
     private final GroupedLog eventLog;
     private final Map<Payload, Move> open = new LinkedHashMap<>();
-    private final Deque<Payload> queue = new ArrayDeque<>();
+    /// The queued moves whose targets are not chosen yet.
+    private final Slices queue;
+    /// The other queued moves, by their targets.
+    private final SequencedMap<Pid, Deque<Payload>> lanes = new LinkedHashMap<>();
+
     private final Map<Payload, Wish> queued = new LinkedHashMap<>();
     /// Moves that must wait because the child has only just arrived here, see [Context#isHeldByFormer].
     private final Set<Payload> early = new LinkedHashSet<>();
     private final Map<Payload, List<Runnable>> afterwards = new LinkedHashMap<>();
     /// Knows a move by the id of its suspension.
-    private final MoveSlots slots;
+    private final MoveFlow flow;
     private final MoveWaits waits;
     private final StateMessages states;
-    /// The moves whose wait is over, and that need a slot again.
+    /// The moves whose wait is over, and that need their reservations again.
     private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
     private final List<Pid> released = new ArrayList<>();
@@ -192,14 +207,15 @@ final class Moves {
     Moves(
             Node node,
             Context context,
-            MoveSlots slots,
+            MoveFlow flow,
             MoveWaits waits,
             StateMessages states,
             Duration timeout,
             GroupedLog eventLog) {
         this.node = node;
         this.context = context;
-        this.slots = slots;
+        this.flow = flow;
+        this.queue = new Slices(node.host().clock(), this::enterLane, this::advance);
         this.waits = waits;
         this.states = states;
         this.timeout = timeout;
@@ -225,7 +241,10 @@ final class Moves {
 
     private void add(Payload key, Wish wish) {
         if (isIdle()) {
-            slots.resetWindow();
+            flow.resetWindows();
+        }
+        if (queued.isEmpty()) {
+            flow.backlogBegins(now());
         }
         Move move = open.get(key);
         Wish known = move == null ? queued.get(key) : move.wish;
@@ -257,32 +276,86 @@ final class Moves {
 
     /// Begins the next moves, up to the limit of concurrent moves.
     void advance() {
-        while (slots.hasFree() && !exportsDue.isEmpty()) {
-            suspendWithSlot(exportsDue.remove());
+        List<Ref> hurried = new ArrayList<>();
+        while (!exportsDue.isEmpty() && flow.hasBudget()) {
+            hurry(exportsDue.remove()).ifPresent(hurried::add);
         }
-        if (queue.isEmpty() || !slots.admitsBatch(queue.size())) {
-            return;
-        }
+        startFlowTimers(hurried);
+        queue.run();
         List<Move> batch = new ArrayList<>();
-        while (!queue.isEmpty()
-                && (context.isLeaving() || open.size() < OPEN_WITHOUT_DRAIN_MAX)
-                && slots.tryBegin(queue.size())) {
-            Payload key = queue.remove();
-            Optional<Entry> entry = context.mine(key);
-            if (entry.filter(context::isHeldByFormer).isPresent()) {
-                early.add(key);
-                continue;
+        for (Pid target : List.copyOf(lanes.keySet())) {
+            if (flow.admitsBatch(target)) {
+                beginBatch(target, batch);
             }
-            Wish wish = requireNonNull(queued.remove(key));
-            entry.flatMap(child -> begin(child, wish)).ifPresentOrElse(batch::add, () -> over(key));
         }
         if (!batch.isEmpty()) {
             startTimers(batch);
         }
     }
 
+    private void enterLane(Payload key) {
+        nextTarget(key).ifPresent(target -> enterLane(key, target));
+    }
+
+    private void enterLane(Payload key, Pid target) {
+        lanes.computeIfAbsent(target, _ -> new ArrayDeque<>()).add(key);
+    }
+
+    private void beginBatch(Pid target, List<Move> batch) {
+        while (lanes.containsKey(target) && admits(target)) {
+            // The lane goes to the end, so that the targets take turns at a shared limit.
+            Deque<Payload> lane = requireNonNull(lanes.remove(target));
+            Payload key = lane.remove();
+            if (!lane.isEmpty()) {
+                lanes.put(target, lane);
+            }
+            // The members or their loads may have changed while the move waited.
+            nextTarget(key).ifPresent(chosen -> {
+                if (chosen.equals(target) || admits(chosen)) {
+                    batch.add(begin(context.mine(key).orElseThrow(), requireNonNull(queued.remove(key)), chosen));
+                } else {
+                    enterLane(key, chosen);
+                }
+            });
+        }
+    }
+
+    private boolean admits(Pid target) {
+        return (context.isLeaving() || open.size() < OPEN_WITHOUT_DRAIN_MAX)
+                && flow.admits(target, queued.size(), now());
+    }
+
+    /// The target of a queued move. If it has none, the move is over, or waits for the child's former owner.
+    private Optional<Pid> nextTarget(Payload key) {
+        Optional<Entry> entry = context.mine(key);
+        if (entry.filter(context::isHeldByFormer).isPresent()) {
+            early.add(key);
+            return Optional.empty();
+        }
+        Optional<NodeName> to = requireNonNull(queued.get(key)).to();
+        Optional<Pid> target = entry.filter(child -> isMovable(child.state()))
+                .flatMap(child -> to.flatMap(context::server)
+                        .or(() -> to.isEmpty() || context.isLeaving() ? another(child, Set.of()) : Optional.empty()));
+        if (target.isEmpty()) {
+            queued.remove(key);
+            over(key);
+        }
+        return target;
+    }
+
+    private long now() {
+        return node.host().clock().nanos();
+    }
+
+    private void startFlowTimers(List<Ref> batch) {
+        if (!batch.isEmpty()) {
+            Self.sendAfter(MoveFlow.BUSY_AFTER, new FlowTimer(batch, false));
+            Self.sendAfter(waits.reservation(), new FlowTimer(batch, true));
+        }
+    }
+
     private void startTimers(List<Move> batch) {
-        slots.startTimers(batch.stream().map(move -> move.suspension).toList());
+        startFlowTimers(batch.stream().map(move -> move.suspension).toList());
         List<ExportDue> exports = batch.stream()
                 .filter(move -> move.phase == Phase.SUSPENDING)
                 .map(move -> new ExportDue(move.key, move.step))
@@ -292,8 +365,8 @@ final class Moves {
         }
     }
 
-    void timedOut(MoveSlots.Timeout timer) {
-        slots.timedOut(timer);
+    void timedOut(FlowTimer timer) {
+        timer.moves().forEach(timer.expires() ? flow::expire : flow::skipIfBusy);
         advance();
     }
 
@@ -301,13 +374,13 @@ final class Moves {
     void heard(Entry theirs) {
         Move move = open.get(theirs.key());
         if (move != null && theirs.claim().owner().equals(move.target.node())) {
-            slots.claimed(move.suspension, move.target);
+            flow.answered(move.suspension, now());
         }
     }
 
     private void close(Move move) {
         open.remove(move.key);
-        slots.free(move.suspension);
+        flow.remove(move.suspension);
     }
 
     /// Removes and returns the processes that have moved away in a drain.
@@ -319,7 +392,7 @@ final class Moves {
 
     /// Begins the moves that had to wait for a former owner or a target. Called after each update from a peer.
     void advanceAfterUpdate() {
-        queue.addAll(early);
+        early.forEach(queue::add);
         early.clear();
         advance();
     }
@@ -341,31 +414,23 @@ final class Moves {
         }
     }
 
-    /// @return the move; empty if no node takes the child, or its state allows no move
-    private Optional<Move> begin(Entry entry, Wish wish) {
-        Optional<NodeName> to = wish.to();
-        Optional<Pid> target = to.flatMap(context::server);
-        if (to.isEmpty() || context.isLeaving()) {
-            target = target.or(() -> another(entry, Set.of()));
-        }
-        if (target.isEmpty() || !isMovable(entry.state())) {
-            return Optional.empty();
-        }
+    private Move begin(Entry entry, Wish wish, Pid target) {
         boolean stateful = entry.spec().behaviour() instanceof Handoff && entry.state() == ChildState.RUNNING;
         boolean running = entry.state() == ChildState.RUNNING;
         Phase phase = stateful ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
-        Move move = new Move(entry, target.get(), wish, node.host().clock().nanos(), node.newRef(), phase);
+        Move move = new Move(entry, target, wish, now(), node.newRef(), phase);
         move.inheritance = context.inheritance(entry);
         open.put(entry.key(), move);
-        slots.take(move.suspension, move.target);
-        Entry leaving = context.change(entry, ChildState.HANDING_OVER, stateful ? entry.pid() : Optional.empty());
+        flow.begun(move.suspension, move.target, stateful);
+        Entry leaving = context.handingOver(
+                entry, stateful ? entry.pid() : Optional.empty(), !stateful || queued.size() < ANNOUNCED_BACKLOG_MAX);
         enter(move, phase);
         switch (phase) {
             case SUSPENDING -> suspend(move);
             case STOPPING -> stop(entry.spec(), move.pid.orElseThrow());
             case ADOPTING -> send(leaving, move);
         }
-        return Optional.of(move);
+        return move;
     }
 
     private Arrival.Cause cause(Optional<NodeName> wished) {
@@ -432,13 +497,14 @@ final class Moves {
         advance();
     }
 
-    private void suspendWithSlot(ExportDue due) {
+    private Optional<Ref> hurry(ExportDue due) {
         Move move = open.get(due.key());
-        if (move != null && move.step == due.step()) {
-            slots.take(move.suspension, move.target);
-            slots.startTimers(List.of(move.suspension));
-            suspend(move);
+        if (move == null || move.step != due.step()) {
+            return Optional.empty();
         }
+        flow.begun(move.suspension, move.target, true);
+        suspend(move);
+        return Optional.of(move.suspension);
     }
 
     /// Handles a local child that has exported its state or refused to.
@@ -467,7 +533,7 @@ final class Moves {
                     waits.untilNextDeadline(export(move), EXPORT_RETRY.delay(move.exportRefusals++)),
                     new SupervisorProtocol.SuspendAgain((String) move.key.value(), move.step));
         }
-        slots.free(move.suspension);
+        flow.remove(move.suspension);
         advance();
     }
 
@@ -556,7 +622,7 @@ final class Moves {
         }
         // Replicate pending changes first, so that no earlier update about the child arrives after this message.
         context.flushIfChanged(move.key);
-        slots.sent(move.suspension, move.target);
+        flow.sent(move.suspension, move.target, stateBytes(move), now());
         try {
             if (move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)) {
                 states.send(
@@ -587,8 +653,8 @@ final class Moves {
     private List<Ref> merged(Move move) {
         List<Ref> merged = new ArrayList<>();
         if (hasState(move)) {
-            merged.add(move.suspension);
             move.pid.ifPresent(pid -> merged.addAll(context.mergedBy(pid)));
+            merged.add(move.suspension);
         }
         return merged;
     }
@@ -601,6 +667,13 @@ final class Moves {
         return move != null && move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
                 ? Optional.of(new Taken(move.suspension, state))
                 : Optional.empty();
+    }
+
+    private static long stateBytes(Move move) {
+        return move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
+                        && state.state().value() instanceof PackedState packed
+                ? packed.bytes()
+                : 0;
     }
 
     private static boolean hasState(Move move) {
@@ -638,11 +711,13 @@ final class Moves {
     void notAdopted(String id, Token former, ExitReason reason, boolean tried) {
         Move move = adopting(id, former);
         if (move != null) {
+            flow.answered(move.suspension, now());
             // A start that has failed for an external cause may succeed in the next round.
             if (tried && !RestartHistory.isExternal(reason)) {
                 move.failedOn.add(move.target.node());
             }
             refused(move, reason);
+            advance();
         }
     }
 

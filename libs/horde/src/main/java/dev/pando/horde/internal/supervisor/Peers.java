@@ -5,6 +5,7 @@ import dev.pando.cluster.Namesakes;
 import dev.pando.cluster.NodeUp;
 import dev.pando.core.Cast;
 import dev.pando.core.Down;
+import dev.pando.core.HybridClock;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -12,6 +13,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
@@ -80,7 +82,8 @@ final class Peers {
     private OptionalLong firstMetNanos = OptionalLong.empty();
     private boolean leaving;
 
-    /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes
+    /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes.
+    ///     Voters do so, because a node with a quorum has heard from a majority of them
     /// @param envelope wraps a message in the server's protocol
     Peers(
             Cluster cluster,
@@ -135,6 +138,16 @@ final class Peers {
         return peerServers
                 .get(other)
                 .filter(peer -> !isOlder(peer.introduction()))
+                .isPresent();
+    }
+
+    /// Whether a peer has started after this server, and recently.
+    boolean hasStartedWithin(NodeName other, Duration time) {
+        long earliest =
+                Math.max(since, HybridClock.stamp(node.host().clock().now().minus(time)));
+        return peerServers
+                .get(other)
+                .filter(peer -> peer.introduction().since() > earliest)
                 .isPresent();
     }
 
@@ -291,9 +304,21 @@ final class Peers {
             labels.absences(Self.pid(), with(List.of()))
                     .ifPresent(absences -> Self.cast(server, envelope.apply(absences)));
         }
-        tell(List.of(server), whole(), replica.tombstones());
+        List<Tombstone> tombstones = replica.tombstones().stream()
+                .filter(one -> concerns(one, introduction))
+                .toList();
+        tell(List.of(server), whole(tombstones), tombstones);
         Self.cast(server, envelope.apply(new Sync.Told(Self.pid(), Optional.of(replica.latestEndedTakeOver()))));
         return true;
+    }
+
+    /// A server that has started after a move has never seen the former claim, and needs only the present one.
+    private boolean concerns(Tombstone tombstone, Sync.Introduction peer) {
+        return !(tombstone instanceof Tombstone.Withdrawn)
+                || tombstone.at().stamp() >= peer.since()
+                || replica.get(tombstone.key())
+                        .filter(entry -> entry.claim().isHandedOver() && entry.serves())
+                        .isEmpty();
     }
 
     /// If an introduction comes from a restarted server, forgets its predecessor and returns it.
@@ -305,6 +330,16 @@ final class Peers {
     Optional<Pid> lost(Down down) {
         awaited.values().remove(down.ref());
         return peerServers.lost(down).map(this::forget);
+    }
+
+    /// The nodes of the peers that are lost, although their `Down` still waits in the mailbox.
+    List<NodeName> aboutToBeLost() {
+        List<Ref> fired =
+                ProcessAccess.get().waitingDowns().stream().map(Down::ref).toList();
+        return peerServers.all().stream()
+                .filter(peer -> fired.contains(peer.monitor()))
+                .map(peer -> peer.server().node())
+                .toList();
     }
 
     private Pid forget(Namesakes.Namesake<Sync.Introduction> lost) {
@@ -454,9 +489,21 @@ final class Peers {
                 .map(this::mentionable)
                 .filter(this::isOurs)
                 .toList();
-        tell(servers(), entries, List.copyOf(removed.values()));
+        List<Tombstone> tombstones = List.copyOf(removed.values());
+        if (entries.stream().noneMatch(Entry::isLost)) {
+            tell(servers(), entries, tombstones);
+        } else {
+            servers().forEach(server -> tell(List.of(server), withoutChildrenOf(server, entries), tombstones));
+        }
         changed.clear();
         removed.clear();
+    }
+
+    /// A server needs no report that its own children exist.
+    private List<Entry> withoutChildrenOf(Pid server, List<Entry> entries) {
+        return entries.stream()
+                .filter(entry -> !entry.claim().owner().equals(server.node()) || !hasOwnerOf(entry))
+                .toList();
     }
 
     /// The form in which this node may send a record. For a child of another node, it may only report that the
@@ -513,9 +560,9 @@ final class Peers {
     /// The first update for a new peer. It has the records of this node's children, and of the children without a
     /// living owner. It also reports the existence of the children that this node has given up, or of all children
     /// if so configured.
-    private List<Entry> whole() {
+    private List<Entry> whole(List<Tombstone> tombstones) {
         Set<Payload> givenUp = new LinkedHashSet<>();
-        for (Tombstone tombstone : replica.tombstones()) {
+        for (Tombstone tombstone : tombstones) {
             if (tombstone instanceof Tombstone.Withdrawn) {
                 givenUp.add(tombstone.key());
             }

@@ -11,6 +11,7 @@ import dev.pando.horde.Candidate;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.DelayedPlacement.Absence;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -113,9 +114,11 @@ final class Placer {
     ///
     /// @param without the nodes to exclude
     Optional<NodeName> elsewhere(ChildSpec spec, Set<NodeName> without) {
-        List<Candidate> others = candidates(spec).stream()
-                .filter(candidate -> !without.contains(candidate.node()))
-                .toList();
+        List<Candidate> others = without.isEmpty()
+                ? candidates(spec)
+                : candidates(spec).stream()
+                        .filter(candidate -> !without.contains(candidate.node()))
+                        .toList();
         if (others.isEmpty() && stopping) {
             others = candidates(
                     spec, other -> !without.contains(other.node()) && specs.canRun(other, spec, Owner.of(Self.pid())));
@@ -147,16 +150,20 @@ final class Placer {
     }
 
     private List<Candidate> candidates(ChildSpec spec, Predicate<Owner> eligible) {
-        return peers.with(resources(spec)).stream()
-                .filter(name -> eligible.test(Owner.of(peers.on(name).orElseGet(Self::pid))))
-                .map(this::candidate)
-                .toList();
+        List<Candidate> candidates = new ArrayList<>();
+        for (NodeName name : peers.with(resources(spec))) {
+            if (eligible.test(Owner.of(peers.on(name).orElseGet(Self::pid)))) {
+                candidates.add(candidate(name));
+            }
+        }
+        return Collections.unmodifiableList(candidates);
     }
 
     private List<String> resources(ChildSpec spec) {
-        return specs.readable(spec).behaviour().resources().stream()
-                .map(Class::getName)
-                .toList();
+        List<Class<?>> needed = specs.readable(spec).behaviour().resources();
+        return needed.isEmpty()
+                ? List.of()
+                : needed.stream().map(Class::getName).toList();
     }
 
     private boolean isHalted(Owner candidate) {

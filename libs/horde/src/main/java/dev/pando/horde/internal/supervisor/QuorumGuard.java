@@ -12,12 +12,12 @@ import dev.pando.core.internal.LogLimiter;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,6 +30,9 @@ import org.slf4j.LoggerFactory;
 /// A server that was paused for some seconds may not know that the other nodes have declared it lost. So after a
 /// pause it treats each node as absent until that node has answered a [SupervisorProtocol.Ping]. If it has to stop
 /// its children, they get only the time that is left until a failover may begin.
+///
+/// A backlog is no pause, because the server checks between any two messages. It would delay the notice of a
+/// partition, so the check also looks ahead in the mailbox, and the children's deadlines do not pass through it.
 final class QuorumGuard implements Guard {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
@@ -37,7 +40,17 @@ final class QuorumGuard implements Guard {
     /// nodes.
     private static final Duration PAUSE_THRESHOLD = Duration.ofSeconds(4);
 
+    /// A little more than the interval of ticks.
+    private static final Duration CHECK_INTERVAL_MAX = Duration.ofMillis(1_200);
+
+    private static final Duration CONTACT_RETENTION = Duration.ofMinutes(10);
+
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
+
+    /// The present or last session with the server of a node.
+    ///
+    /// @param isFirst whether this server has seen all of that incarnation's contact with this node
+    private record Contact(Owner peer, long sinceNanos, boolean isFirst) {}
 
     private final Quorum quorum;
     private final Cluster cluster;
@@ -52,11 +65,19 @@ final class QuorumGuard implements Guard {
     /// When the session with each node was lost. The node itself may still be running.
     private final Map<NodeName, Long> lostNanos = new TreeMap<>();
 
+    private final Map<NodeName, Contact> contacts = new TreeMap<>();
+
+    /// The lost nodes whose only contact was shorter than [QuorumDetector#SETTLE_TIME], as in a crash loop.
+    private final Map<NodeName, Owner> brief = new TreeMap<>();
+
+    /// The processes that the running check has asked to stop, by the time until they are killed.
+    private final Map<Duration, List<Pid>> deadlines = new TreeMap<>();
+
     private final Set<Pid> stopping = new LinkedHashSet<>();
     private final Map<From<Boolean>, Long> waiting = new LinkedHashMap<>();
     private final LogLimiter warnings = new LogLimiter(WARNING_INTERVAL);
     private FailureReports.Report reported = FailureReports.Report.NOTHING;
-    private OptionalLong metNanos = OptionalLong.empty();
+
     private long awakeNanos;
     private long sleptNanos;
 
@@ -114,15 +135,24 @@ final class QuorumGuard implements Guard {
     ///
     /// It must wait briefly after a node has joined, because nodes with different views of the members would all
     /// claim the child. After a node was lost, this node must also wait for the quorum's margin (10 seconds by
-    /// default), because the lost node may have claimed the child unnoticed.
+    /// default), because the lost node may have claimed the child unnoticed. Neither holds for a lost node that
+    /// never had a quorum.
     @Override
     public boolean mayTakeOver(Entry orphan) {
         long now = now();
-        boolean settled = metNanos.stream().allMatch(met -> now - met >= QuorumDetector.SETTLE_TIME.toNanos())
+        boolean settled = contacts.values().stream()
+                        .allMatch(met -> now - met.sinceNanos() >= QuorumDetector.SETTLE_TIME.toNanos()
+                                || neverHadQuorum(met.peer().node()))
                 && lostNanos.entrySet().stream()
                         .allMatch(lost ->
-                                now - lost.getValue() >= margin(lost.getKey()).toNanos());
+                                now - lost.getValue() >= margin(lost.getKey()).toNanos()
+                                        || neverHadQuorum(lost.getKey()));
         return isMet() && settled && (isDead(orphan.claim()) || reports.isReleased(Owner.of(orphan), now));
+    }
+
+    private boolean neverHadQuorum(NodeName lost) {
+        Owner owner = brief.get(lost);
+        return owner != null && reports.neverHadQuorum(owner);
     }
 
     /// Whether a child that was taken over may be started. A majority of the voters has to know the claim. And
@@ -158,6 +188,11 @@ final class QuorumGuard implements Guard {
 
     // ---- membership
 
+    @Override
+    public boolean isCheckOverdue() {
+        return now() - awakeNanos >= CHECK_INTERVAL_MAX.toNanos();
+    }
+
     /// Checks which voters are present and which owners are missing. Notifies the peers if the missing owners have
     /// changed.
     @Override
@@ -170,19 +205,31 @@ final class QuorumGuard implements Guard {
                             + " they have lost it",
                     node,
                     Duration.ofNanos(sleptNanos).toMillis());
-            awakeNanos = now;
             detector.clear();
         }
+        awakeNanos = now;
+        peers.aboutToBeLost().forEach(detector::left);
+        lostNanos
+                .entrySet()
+                .removeIf(lost -> now - lost.getValue() >= margin(lost.getKey()).toNanos());
+        brief.keySet().retainAll(lostNanos.keySet());
+        contacts.values()
+                .removeIf(met -> !peers.has(met.peer())
+                        && now - met.sinceNanos() >= CONTACT_RETENTION.toNanos()
+                        && !lostNanos.containsKey(met.peer().node()));
         Set<Owner> orphaned = new LinkedHashSet<>();
         replica.orphans().forEach(orphan -> orphaned.add(Owner.of(orphan)));
-        FailureReports.Report report = reports.look(now, orphaned, peers::has);
+        FailureReports.Report report = reports.look(now, orphaned, peers::has).with(List.copyOf(brief.values()));
         if (!report.equals(reported)) {
             reported = report;
             report(peers.servers());
         }
         switch (detector.look(now, stopping.isEmpty())) {
             case NONE -> {}
-            case LOST -> onLost.accept(this);
+            case LOST -> {
+                onLost.accept(this);
+                enforceDeadlines();
+            }
             case REACHED -> {
                 waiting.keySet().forEach(from -> from.reply(true));
                 waiting.clear();
@@ -197,7 +244,11 @@ final class QuorumGuard implements Guard {
 
     @Override
     public void met(Pid server) {
-        metNanos = OptionalLong.of(now());
+        Contact last = contacts.get(server.node());
+        boolean isFirst = peers.hasStartedWithin(server.node(), CONTACT_RETENTION.dividedBy(2))
+                && (last == null || !last.peer().equals(Owner.of(server)));
+        contacts.put(server.node(), new Contact(Owner.of(server), now(), isFirst));
+        brief.remove(server.node());
         lostNanos.remove(server.node());
         if (!reported.equals(FailureReports.Report.NOTHING)) {
             report(List.of(server));
@@ -215,6 +266,10 @@ final class QuorumGuard implements Guard {
     @Override
     public void lost(Pid server) {
         lostNanos.put(server.node(), now());
+        Contact last = contacts.get(server.node());
+        if (last != null && last.isFirst() && now() - last.sinceNanos() < QuorumDetector.SETTLE_TIME.toNanos()) {
+            brief.put(server.node(), last.peer());
+        }
         detector.left(server.node());
         reports.left(server.node());
     }
@@ -248,7 +303,6 @@ final class QuorumGuard implements Guard {
     @Override
     public void tick() {
         long now = now();
-        awakeNanos = now;
         for (NodeName voter : quorum.voters()) {
             if (!detector.isThere(voter)) {
                 peers.on(voter).ifPresent(server -> Self.cast(server, new SupervisorProtocol.Ping(Self.pid())));
@@ -283,7 +337,17 @@ final class QuorumGuard implements Guard {
     void hurry(Pid pid, Duration shutdown) {
         long most = Math.min(quorum.grace().toNanos(), quorum.margin().toNanos() - sleptNanos);
         Duration left = Duration.ofNanos(Math.max(0, most));
-        Self.sendAfter(shutdown.compareTo(left) < 0 ? shutdown : left, new SupervisorProtocol.Overdue(pid));
+        deadlines
+                .computeIfAbsent(shutdown.compareTo(left) < 0 ? shutdown : left, _ -> new ArrayList<>())
+                .add(pid);
+    }
+
+    private void enforceDeadlines() {
+        deadlines.forEach((time, processes) -> Self.spawn(() -> {
+            Self.sleep(time);
+            processes.forEach(pid -> Self.exit(pid, ExitReason.killed()));
+        }));
+        deadlines.clear();
     }
 
     @Override

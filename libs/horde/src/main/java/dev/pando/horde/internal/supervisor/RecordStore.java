@@ -111,17 +111,28 @@ final class RecordStore {
     }
 
     Entry change(Entry entry, ChildState state, Optional<Pid> pid) {
+        Entry changed = changeLocally(entry, state, pid);
+        publish(entry.key());
+        return changed;
+    }
+
+    /// As [#change], for a change that other nodes need not see before the next one.
+    Entry changeLocally(Entry entry, ChildState state, Optional<Pid> pid) {
         Entry changed = entry.changed(node.hybridClock().nextAfter(entry.version()), state, pid);
-        put(changed);
+        putLocally(changed);
         return changed;
     }
 
     void put(Entry entry) {
+        putLocally(entry);
+        publish(entry.key());
+    }
+
+    private void putLocally(Entry entry) {
         replica.put(entry);
         if (!entry.serves() || mayKnow(Self.pid(), entry)) {
             directory.put(entry);
         }
-        publish(entry.key());
     }
 
     /// Publishes the current record of a child to callers on this node.

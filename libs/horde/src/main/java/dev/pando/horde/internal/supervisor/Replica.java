@@ -37,6 +37,10 @@ final class Replica {
     /// turn out to be on a lost node: the update about a take-over can arrive before the loss is detected.
     private final Map<Payload, List<Entry>> rivals = new LinkedHashMap<>();
 
+    /// No tombstone is older than these timestamps, so most seconds need no scan.
+    private long oldestTombstone = Long.MAX_VALUE;
+    private long oldestPassivation = Long.MAX_VALUE;
+
     private long latestTakeOver;
     private long latestEndedTakeOver;
 
@@ -232,7 +236,16 @@ final class Replica {
         return tombstones.getOrDefault(key, List.of());
     }
 
+    private void noteAge(Tombstone tombstone) {
+        if (tombstone.isPassivation()) {
+            oldestPassivation = Math.min(oldestPassivation, tombstone.at().stamp());
+        } else {
+            oldestTombstone = Math.min(oldestTombstone, tombstone.at().stamp());
+        }
+    }
+
     private void bury(Tombstone tombstone) {
+        noteAge(tombstone);
         List<Tombstone> others = tombstones.computeIfAbsent(tombstone.key(), _ -> new ArrayList<>(1));
         for (int i = 0; i < others.size(); i++) {
             Tombstone known = others.get(i);
@@ -321,8 +334,14 @@ final class Replica {
     ///
     /// @param passivatedBefore the corresponding timestamp for passivated children
     void forgetTombstones(long before, long passivatedBefore) {
+        if (oldestTombstone >= before && oldestPassivation >= passivatedBefore) {
+            return;
+        }
+        oldestTombstone = Long.MAX_VALUE;
+        oldestPassivation = Long.MAX_VALUE;
         tombstones.values().removeIf(of -> {
             of.removeIf(tombstone -> tombstone.at().stamp() < (tombstone.isPassivation() ? passivatedBefore : before));
+            of.forEach(this::noteAge);
             return of.isEmpty();
         });
     }

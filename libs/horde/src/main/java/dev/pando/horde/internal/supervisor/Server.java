@@ -78,7 +78,8 @@ public record Server(
                 case GracefulShutdown.NodeDrains drains -> state.nodeDrains(drains);
                 case HandOver.Suspended suspended -> state.suspended(suspended);
                 case Moves.ExportsDue due -> state.moves().exportsDue(due);
-                case MoveSlots.Timeout timeout -> state.moves().timedOut(timeout);
+                case Moves.FlowTimer timer -> state.moves().timedOut(timer);
+                case Slices.Next next -> next.run();
                 case IdleChildren.Due _ -> state.checkIdle();
                 case PausedChildren.Expired expired -> state.expired(expired);
                 case Passivation.Answer answer -> state.answered(answer);

@@ -53,6 +53,9 @@ import org.slf4j.event.Level;
 final class SupervisorState implements Moves.Context {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
+    /// The states under way take at most one of so many shares of the heap.
+    private static final int HEAP_SHARES = 16;
+
     private static final Duration TICK = Duration.ofSeconds(1);
     /// How long tombstones are kept, and the records of temporary children whose node is lost.
     private static final Duration TOMBSTONE_RETENTION = Duration.ofMinutes(10);
@@ -96,6 +99,7 @@ final class SupervisorState implements Moves.Context {
     private final StartRouter router;
     private final GracefulShutdown shutdown;
     private final Arrivals arrivals;
+    private final Slices resumptions;
 
     SupervisorState(
             Cluster cluster,
@@ -119,7 +123,7 @@ final class SupervisorState implements Moves.Context {
                 options.placement(),
                 replica,
                 builds,
-                quorum.isPresent(),
+                quorum.filter(needed -> needed.voters().contains(node.name())).isPresent(),
                 SupervisorProtocol.Synced::new);
 
         this.arrivals = new Arrivals(cluster, server, peers, directory, gateways.scope());
@@ -137,9 +141,12 @@ final class SupervisorState implements Moves.Context {
         this.states = new StateMessages(node, eventLog);
         this.merges = new Merges(node, replica, peers, specs, idle, states, lostStates);
         this.losers = new ConflictLosers(node, merges, lostStates, options.handOver(), eventLog);
-        var slots = new MoveSlots(node.host().clock(), directory.hasWorkers(), peers.labels(), options.drain());
+        var flow = new MoveFlow(
+                directory.hasWorkers(),
+                Runtime.getRuntime().maxMemory() / HEAP_SHARES,
+                peers.labels()::isInOtherRegion);
         var waits = new MoveWaits(node.host().clock(), options.drain());
-        this.moves = new Moves(node, this, slots, waits, states, options.handOver(), eventLog);
+        this.moves = new Moves(node, this, flow, waits, states, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer, specs, restores);
         this.children = new LocalChildren(
@@ -158,6 +165,7 @@ final class SupervisorState implements Moves.Context {
                 lostStates,
                 eventLog);
         this.suspendedStates = new SuspendedStates(node, replica, records, children);
+        this.resumptions = new Slices(node.host().clock(), this::resume, () -> {});
         this.fenced = new FencedChildren(records, children);
         this.failover = new Failover(
                 node,
@@ -320,6 +328,9 @@ final class SupervisorState implements Moves.Context {
 
     /// Runs after each message and signal, since any of them may have completed a drain.
     void afterMessage() {
+        if (directory.isIntroduced() && guard.isCheckOverdue()) {
+            checkQuorum();
+        }
         peers.announceBuild();
         shutdown.answerIfDone(guard::seesMajority);
     }
@@ -500,8 +511,10 @@ final class SupervisorState implements Moves.Context {
     }
 
     @Override
-    public Entry change(Entry entry, ChildState state, Optional<Pid> pid) {
-        return records.change(entry, state, pid);
+    public Entry handingOver(Entry entry, Optional<Pid> pid, boolean announces) {
+        return announces
+                ? records.change(entry, ChildState.HANDING_OVER, pid)
+                : records.changeLocally(entry, ChildState.HANDING_OVER, pid);
     }
 
     @Override
@@ -656,15 +669,12 @@ final class SupervisorState implements Moves.Context {
                 if (entry.isLost()) {
                     if (!peers.hasOwnerOf(entry)) {
                         builds.reported(entry, server);
+                        orphans.add(entry.key());
                     }
-                    orphans.add(entry.key());
                 }
             }
         }
-        failover.claim(orphans.stream()
-                .flatMap(key -> records.get(key).stream())
-                .filter(Entry::isLost)
-                .toList());
+        failover.claim(orphans);
         moves.advanceAfterUpdate();
     }
 
@@ -806,7 +816,7 @@ final class SupervisorState implements Moves.Context {
         failover.forgetUnclaimed(TOMBSTONE_RETENTION);
         Instant now = node.host().clock().now();
         long expired = HybridClock.stamp(now.minus(TOMBSTONE_RETENTION));
-        adoptions.forgetFormerOwners(expired);
+        adoptions.forgetFormerOwners(HybridClock.stamp(now.minus(Failover.UPDATE_DELAY_MAX)));
         replica.forgetTombstones(expired, HybridClock.stamp(now.minus(PASSIVATED_RETENTION)));
     }
 
@@ -826,7 +836,10 @@ final class SupervisorState implements Moves.Context {
                 one,
                 directory.supervisor(),
                 mine.isEmpty() ? "" : ", and stops the " + mine.size() + " that it has");
-        suspendedStates.quorumLost();
+        if (resumptions.isEmpty()) {
+            // Otherwise some states date from the previous loss.
+            suspendedStates.quorumLost();
+        }
         // In two passes, because the end of one move begins the next.
         mine.forEach(entry -> children.suspend(entry, one, suspendedStates));
         mine.forEach(entry -> moves.drop(entry.key()));
@@ -843,6 +856,14 @@ final class SupervisorState implements Moves.Context {
                 one,
                 directory.supervisor(),
                 suspended.isEmpty() ? "" : ". It restarts the " + suspended.size() + " that it had stopped");
-        suspended.forEach(suspendedStates::resume);
+        suspended.forEach(entry -> resumptions.add(entry.key()));
+        resumptions.run();
+    }
+
+    private void resume(Payload key) {
+        records.mine(key)
+                .filter(entry ->
+                        entry.state() == ChildState.SUSPENDED && guard.refusal().isEmpty())
+                .ifPresent(suspendedStates::resume);
     }
 }

@@ -27,6 +27,8 @@
 /// - [IdleChildren]: passivates idle children
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
+/// - [MoveFlow]: how many moves are under way
+/// - [Slices]: divides work on many children
 /// - [MoveWaits]: how long a move waits for a busy child
 /// - [StateMessages]: sends a state and its kept replies within the largest message
 /// - [Rebalancer]: moves children to where placement wants them
