@@ -27,7 +27,8 @@ class Finance {
         Node node = Node.start(arguments[0], Protocols.of(Campaign.class));
         Cluster cluster = Cluster.of(node, config);
         Placement majority = Placement.quorum("finance-0", "finance-1", "finance-2");
-        var campaigns = DistributedSupervisor.of(cluster, "campaigns", majority, Campaign::spec);
+        var options = SupervisorOptions.of(majority).redistribution(Redistribution.active(500, Duration.ofSeconds(10)));
+        var campaigns = DistributedSupervisor.of(cluster, "campaigns", options, Campaign::spec);
         var topologies = Topologies.of(cluster, Topology.of("peers", discovery));
         Router<String> router = campaigns.router();
 

@@ -2,6 +2,7 @@ package com.example.finance;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.horde.*;
+import java.time.Duration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -11,7 +12,8 @@ public class FinanceApplication {
     @Bean
     DistributedSupervisor campaigns(Cluster cluster) {
         Placement majority = Placement.quorum("finance-0", "finance-1", "finance-2");
-        return DistributedSupervisor.of(cluster, "campaigns", majority, Campaign::spec);
+        var options = SupervisorOptions.of(majority).redistribution(Redistribution.active(500, Duration.ofSeconds(10)));
+        return DistributedSupervisor.of(cluster, "campaigns", options, Campaign::spec);
     }
 
     public static void main(String[] arguments) {

@@ -7,6 +7,7 @@ import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
+import dev.pando.core.NodeName;
 import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
@@ -18,6 +19,7 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,7 +63,8 @@ final class DrainSpeedTest {
     @CsvSource({"200, 0", "0, 200"})
     void slowCallbacksRunConcurrently(int exportMillis, int restoreMillis) {
         try (var nodes = start(Regions.none(), new Slow(exportMillis, restoreMillis), DEFAULTS)) {
-            assertThat(drain(nodes)).isLessThan(Duration.ofMillis(300));
+            // A first round of exports shows how large the states are.
+            assertThat(drain(nodes)).isLessThan(Duration.ofMillis(2L * exportMillis + restoreMillis + 100));
         }
     }
 
@@ -82,11 +85,21 @@ final class DrainSpeedTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {100, 400, 1_100})
-    void allMovesBeginBeforeTheDeadlineEvenIfTheirTargetStalls(int drainMillis) {
-        try (var nodes = start(Regions.none(), new Slow(0, 0), DEFAULTS.drain(Duration.ofMillis(drainMillis)))) {
-            assertThat(suspendedDuringStall(nodes, drainMillis * 3 / 4)).isEqualTo(WORKERS);
+    @Test
+    void aStalledTargetHoldsUpNoMovesToAnother() {
+        try (var nodes = start(Regions.none(), new Slow(0, 0), SupervisorOptions.of(Placement.consistentHash()))) {
+            nodes.addNode();
+            nodes.runFor(Duration.ofSeconds(3));
+            DistributedSupervisor leaver = nodes.member("n1").app();
+            LongSupplier onThird = () -> leaver.children().stream()
+                    .filter(child -> child.owner().equals(NodeName.of("n3")))
+                    .count();
+
+            assertThat(suspendedDuringStall(nodes, 100)).isPositive();
+            long duringStall = onThird.getAsLong();
+            drain(nodes);
+
+            assertThat(duringStall).isGreaterThan(64).isEqualTo(onThird.getAsLong());
         }
     }
 

@@ -135,8 +135,22 @@ final class SimulatedApplications {
             journal.stopFeeding();
             trial.converge(judge, WholeApplication.TIMEOUT, CHECK_INTERVAL, journal::liveness);
             judge.require(journal.safety());
+            if (design.options().redistribution() instanceof Redistribution.Active) {
+                requireBalance(judge);
+            }
             shutDown(judge, List.copyOf(running.keySet()));
         }
+    }
+
+    private void requireBalance(SimulatedNodes<Node> judge) {
+        judge.runFor(Duration.ofSeconds(5));
+        Instance any = running.values().iterator().next();
+        judge.require(new Verdict(judge.call(
+                any.node,
+                () -> any.application.supervisors().stream()
+                        .filter(supervisor -> supervisor.misplaced(WholeApplication.TIMEOUT) > 0)
+                        .map(supervisor -> supervisor + " is not balanced after the deploy")
+                        .toList())));
     }
 
     private Duration noneOrUpTo(int millis) {

@@ -174,7 +174,7 @@ record Targets(SortedMap<Endpoint, Target> known) {
     }
 
     private static void giveUp(SortedMap<Endpoint, Target> next, int missesMax, List<Effect> effects) {
-        for (var entry : List.copyOf(next.entrySet())) {
+        for (var entry : new TreeMap<>(next).entrySet()) {
             Target target = entry.getValue();
             if (target.misses() >= missesMax
                     && !target.connected()

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ public final class SupervisorAccess {
 
     /// A problem of some children, with the description of one of them.
     public record Finding(long count, String example) {}
+
+    /// The workers of this node and of all nodes, and the time that a shutdown has to move the former.
+    public record Load(int here, int total, Duration drain) {}
 
     private static volatile @Nullable Function<DistributedSupervisor, ChildDirectory> directories;
 
@@ -31,6 +35,11 @@ public final class SupervisorAccess {
     /// `false` after [#markAsShards].
     public static boolean hasWorkers(DistributedSupervisor supervisor) {
         return directory(supervisor).hasWorkers();
+    }
+
+    /// Up to a second old.
+    public static Load load(DistributedSupervisor supervisor) {
+        return directory(supervisor).load();
     }
 
     /// The children, on any node, that are paused or have not run for 5 seconds.

@@ -155,6 +155,7 @@ public final class HealthChecks implements MeterBinder {
     /// | `NAME.workers-down` | warning | a worker on any node is paused, or has not run for 5 seconds |
     /// | `NAME.states-lost` | warning | any node has counted a state as lost in the last 15 minutes |
     /// | `NAME.unsubscribed` | warning | a topic has unsubscribed a worker of this node as too slow |
+    /// | `NAME.capacity` | warning | the heap is nearly full, or the workers here are too many for a drain |
     /// | `NAME.drained` | info | this node is drained |
     public HealthChecks supervisor(DistributedSupervisor supervisor) {
         HealthChecks more = with(NodeChecks.of(supervisor, node));
@@ -280,8 +281,9 @@ public final class HealthChecks implements MeterBinder {
     /// Registers the gauges `pando.ready` and `pando.health.problem`, which are 0 or 1. Both have the tag `node`; the
     /// second one also has `check` and `severity`. Reasons are no tags, since they vary without limit.
     ///
-    /// Each supervisor adds the gauge `pando.workers.down` and the counter `pando.workers.states.lost`, with the
-    /// tags `node` and `supervisor`. Components that start later get their meters then.
+    /// Each supervisor adds the gauges `pando.workers` and `pando.workers.down` and the counter
+    /// `pando.workers.states.lost`, with the tags `node` and `supervisor`. Components that start later get their
+    /// meters then.
     @Override
     public void bindTo(MeterRegistry registry) {
         Tags tags = Tags.of("node", node.name().toString());
@@ -326,6 +328,10 @@ public final class HealthChecks implements MeterBinder {
                                 .map(SupervisorAccess.Finding::count)
                                 .orElse(0L))
                 .description("workers on any node that are paused, or have not run for 5 seconds")
+                .tags(tags)
+                .register(registry);
+        Gauge.builder("pando.workers", () -> SupervisorAccess.load(supervisor).here())
+                .description("workers on this node")
                 .tags(tags)
                 .register(registry);
         FunctionCounter.builder("pando.workers.states.lost", supervisor, SupervisorAccess::lostStates)

@@ -83,6 +83,7 @@ final class NodeChecks {
         if (SupervisorAccess.hasWorkers(supervisor)) {
             checks.putAll(safeguardOf(supervisor));
             checks.put(name + ".builds", new Check(Severity.WARNING, () -> SupervisorAccess.typesWarning(supervisor)));
+            checks.put(name + ".capacity", new Check(Severity.WARNING, () -> CapacityCheck.problem(supervisor)));
             checks.put(name + ".workers-down", new Check(Severity.WARNING, () -> ClusterChecks.down(supervisor)));
             checks.put(name + ".states-lost", new Check(Severity.WARNING, () -> ClusterChecks.lostStates(supervisor)));
             checks.put(

@@ -51,6 +51,7 @@ final class HostDiscovery extends TCPPING {
     private record Response(Address sender, long nanos) {}
 
     private final Runnable beforeJoin;
+    private final FormerHosts<PhysicalAddress> formerHosts = new FormerHosts<>();
     /// The last response of each established host that this member seeks.
     private final Map<PhysicalAddress, Response> established = new ConcurrentHashMap<>();
 
@@ -102,6 +103,16 @@ final class HostDiscovery extends TCPPING {
             if (waiting != null) {
                 waiting.done();
             }
+        }
+    }
+
+    /// Also forgets that the host has been a member. JGroups' setter would ignore an empty list.
+    void forget(PhysicalAddress host) {
+        List<PhysicalAddress> rest = new ArrayList<>(initial_hosts);
+        rest.removeIf(host::equals);
+        initial_hosts = rest;
+        if (dynamic_hosts != null) {
+            dynamic_hosts.remove(host);
         }
     }
 
@@ -187,7 +198,9 @@ final class HostDiscovery extends TCPPING {
             asked.addAll(some(inside));
         }
         Set<PhysicalAddress> outside = new LinkedHashSet<>(initial_hosts);
-        outside.addAll(dynamic_hosts);
+        Set<PhysicalAddress> former = new LinkedHashSet<>(dynamic_hosts);
+        former.removeAll(inside);
+        outside.addAll(formerHosts.due(former, System.nanoTime()));
         outside.removeAll(inside);
         asked.addAll(Objects.equals(joined.getCoord(), local_addr) ? outside : some(outside));
         asked.remove(own);

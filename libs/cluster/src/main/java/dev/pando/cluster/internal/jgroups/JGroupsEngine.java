@@ -428,9 +428,8 @@ public final class JGroupsEngine implements Engine, ClusterAccess.Sightings {
     /// The configured hosts are never forgotten.
     @Override
     public synchronized void forget(InetSocketAddress address) {
-        List<PhysicalAddress> known = new ArrayList<>(hosts.getInitialHosts());
-        if (!seeds.known().contains(address) && known.remove(physical(address))) {
-            hosts.setInitialHosts2(known);
+        if (!seeds.known().contains(address)) {
+            hosts.forget(physical(address));
         }
     }
 

@@ -8,6 +8,8 @@ import dev.pando.core.spi.Clock;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildNotice;
+import dev.pando.horde.internal.SupervisorAccess;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,7 @@ public final class ChildDirectory {
     private final Map<NodeName, Long> connectedNanos = new ConcurrentHashMap<>();
 
     private volatile List<Pid> standIns = List.of();
+    private volatile SupervisorAccess.Load load = new SupervisorAccess.Load(0, 0, Duration.ZERO);
     private volatile boolean stopped;
     private volatile boolean introduced;
     private volatile boolean hasWorkers = true;
@@ -57,6 +60,14 @@ public final class ChildDirectory {
 
     public Readiness readiness() {
         return readiness;
+    }
+
+    public SupervisorAccess.Load load() {
+        return load;
+    }
+
+    void setLoad(int here, Duration drain) {
+        load = new SupervisorAccess.Load(here, entries.size(), drain);
     }
 
     public Outages outages() {
@@ -173,6 +184,7 @@ public final class ChildDirectory {
     /// keep running.
     private void clear() {
         connectedNanos.clear();
+        load = new SupervisorAccess.Load(0, 0, Duration.ZERO);
         entries.clear();
         mayEnd.clear();
         outages.clear();

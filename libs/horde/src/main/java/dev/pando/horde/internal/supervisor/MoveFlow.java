@@ -34,8 +34,8 @@ final class MoveFlow {
     /// Above the time for which a target batches its claims, see [RecordStore].
     private static final Duration QUEUE_DELAY_MAX = Duration.ofMillis(50);
 
-    /// The assumed size of a state until one has been exported.
-    private static final long FIRST_ESTIMATE_BYTES = 1 << 18;
+    /// Until the size of a state is known, one of so many workers begins, and at least so many.
+    private static final int FIRST_SAMPLE = 8;
 
     /// No window can measure the cost of a shard, which reads its entities after the move.
     private static final int CONCURRENT_SHARDS = 4;
@@ -81,6 +81,7 @@ final class MoveFlow {
     /// Called while nothing moves. The next targets may be new, and their code not yet compiled.
     void resetWindows() {
         lanes.clear();
+        recentBytes = OptionalLong.empty();
     }
 
     void backlogBegins(long nowNanos) {
@@ -112,9 +113,10 @@ final class MoveFlow {
     }
 
     /// Notes that a child is asked to export its state, or to stop.
-    void begun(Ref move, Pid target, boolean hasState) {
+    void begun(Ref move, Pid target, boolean hasState, int waiting) {
         begun++;
-        long estimate = hasState ? recentBytes.orElse(FIRST_ESTIMATE_BYTES) : 0;
+        long guess = budgetBytes / 2 / Math.max(FIRST_SAMPLE, (begun + waiting) / FIRST_SAMPLE);
+        long estimate = hasState ? recentBytes.orElse(guess) : 0;
         put(
                 move,
                 new Share(lane(target), Math.max(estimate, budgetBytes / 2 / WINDOW_MAX), true, OptionalLong.empty()));
@@ -128,12 +130,13 @@ final class MoveFlow {
         }
     }
 
-    /// Ends the reservation of a worker that is still busy, and the turn of a slow shard.
+    /// Ends the reservation of a worker that is still busy, and the turn of a slow shard. Later workers reserve
+    /// less, since they may all be busy.
     void expire(Ref move) {
         Share share = shares.get(move);
         if (share != null && (!hasWorkers || share.sentNanos().isEmpty())) {
             remove(move);
-            recentBytes = OptionalLong.of(decayed(recentBytes.orElse(FIRST_ESTIMATE_BYTES)));
+            recentBytes = OptionalLong.of(Math.min(recentBytes.orElse(Long.MAX_VALUE), share.bytes() / FIRST_SAMPLE));
         }
     }
 

@@ -421,7 +421,7 @@ final class Moves {
         Move move = new Move(entry, target, wish, now(), node.newRef(), phase);
         move.inheritance = context.inheritance(entry);
         open.put(entry.key(), move);
-        flow.begun(move.suspension, move.target, stateful);
+        flow.begun(move.suspension, move.target, stateful, queued.size());
         Entry leaving = context.handingOver(
                 entry, stateful ? entry.pid() : Optional.empty(), !stateful || queued.size() < ANNOUNCED_BACKLOG_MAX);
         enter(move, phase);
@@ -502,7 +502,7 @@ final class Moves {
         if (move == null || move.step != due.step()) {
             return Optional.empty();
         }
-        flow.begun(move.suspension, move.target, true);
+        flow.begun(move.suspension, move.target, true, exportsDue.size());
         suspend(move);
         return Optional.of(move.suspension);
     }

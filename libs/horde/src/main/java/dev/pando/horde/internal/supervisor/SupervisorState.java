@@ -71,6 +71,7 @@ final class SupervisorState implements Moves.Context {
     private final Node node;
     private final ChildDirectory directory;
     private final ChildNames names;
+    private final Duration drainTime;
     private final Replica replica = new Replica();
     private final Builds builds;
     private final Specs specs;
@@ -112,6 +113,7 @@ final class SupervisorState implements Moves.Context {
         this.node = cluster.node();
         this.directory = directory;
         this.names = names;
+        this.drainTime = options.drain();
         String supervisor = directory.supervisor();
         Optional<Quorum> quorum = options.placement().required();
         this.builds = new Builds(cluster, directory.hasWorkers(), specOf.isPresent());
@@ -812,6 +814,7 @@ final class SupervisorState implements Moves.Context {
         fenced.restartAll();
         failover.claimOrphans();
         eventLog.tick();
+        directory.setLoad(replica.countOwnedBy(node.name()), drainTime);
         lostStates.publish();
         failover.forgetUnclaimed(TOMBSTONE_RETENTION);
         Instant now = node.host().clock().now();

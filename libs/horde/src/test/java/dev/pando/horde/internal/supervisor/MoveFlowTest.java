@@ -1,0 +1,73 @@
+package dev.pando.horde.internal.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MoveFlowTest {
+
+    private static final long BUDGET = 64 << 20;
+    private static final Pid TARGET = new Pid(NodeName.of("b"), 1, 1);
+    private static final Pid OTHER = new Pid(NodeName.of("c"), 1, 1);
+
+    private long now;
+    private long moves;
+
+    /// Sends states until the flow admits no more.
+    private List<Ref> fill(MoveFlow flow, Pid target, long stateBytes, int waiting) {
+        List<Ref> sent = new ArrayList<>();
+        while (sent.size() < waiting && flow.admits(target, waiting - sent.size(), now)) {
+            sent.add(new Ref(target.node(), 1, ++moves));
+            flow.begun(sent.getLast(), target, true, waiting - sent.size());
+            flow.sent(sent.getLast(), target, stateBytes, now);
+        }
+        return sent;
+    }
+
+    private int round(MoveFlow flow, int tripMillis) {
+        List<Ref> sent = fill(flow, TARGET, 10, 100_000);
+        now += TimeUnit.MILLISECONDS.toNanos(tripMillis);
+        sent.forEach(move -> {
+            flow.answered(move, now);
+            flow.remove(move);
+        });
+        return sent.size();
+    }
+
+    @Test
+    void theWindowGrowsUntilMovesQueueAtTheirTarget() {
+        var flow = new MoveFlow(true, BUDGET, _ -> false);
+
+        assertThat(Stream.of(100, 100, 100, 100, 100, 500, 500).map(trip -> round(flow, trip)))
+                .containsExactly(32, 64, 128, 256, 512, 512, 32);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 8", "640, 1"})
+    void largeStatesShareTheBudgetAndEachTargetGetsOne(long mebibytes, int admitted) {
+        var flow = new MoveFlow(true, BUDGET, _ -> false);
+
+        assertThat(fill(flow, TARGET, mebibytes << 20, 100)).hasSize(admitted);
+        assertThat(fill(flow, OTHER, mebibytes << 20, 100)).hasSize(admitted);
+    }
+
+    @Test
+    void shardsMoveFourAtATimeUnlessTheirBacklogIsBehind() {
+        var flow = new MoveFlow(false, BUDGET, _ -> false);
+        flow.backlogBegins(now);
+        assertThat(fill(flow, TARGET, 0, 100)).hasSize(4);
+
+        now += TimeUnit.MILLISECONDS.toNanos(1_500);
+
+        assertThat(fill(flow, TARGET, 0, 96)).hasSize(46);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.pando.observer.http;
+
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.SupervisorAccess;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Warns before the workers of a supervisor fill the heap, or are too many for its drain.
+final class CapacityCheck {
+
+    private static final int HEAP_PERCENT_MAX = 85;
+
+    /// Below the rate of cold JVMs with small states; `docs/operate/scaling.md` has the measurement.
+    private static final int MOVES_PER_SECOND = 4_000;
+
+    private CapacityCheck() {}
+
+    static Optional<String> problem(DistributedSupervisor supervisor) {
+        return problem(
+                SupervisorAccess.load(supervisor),
+                100 * liveHeap() / Runtime.getRuntime().maxMemory());
+    }
+
+    static Optional<String> problem(SupervisorAccess.Load load, long heapPercent) {
+        if (load.total() > 0 && heapPercent >= HEAP_PERCENT_MAX) {
+            return Optional.of(heapPercent + " % of the heap is in use after garbage collection, with " + load.here()
+                    + " workers here and the records of " + load.total()
+                    + ". Raise -Xmx, set SupervisorOptions.passivateAfter, or use entities");
+        }
+        Duration needed = Duration.ofSeconds(load.here()).dividedBy(MOVES_PER_SECOND);
+        if (load.drain().isPositive() && needed.compareTo(load.drain()) > 0) {
+            return Optional.of("a shutdown may need " + (needed.toSeconds() + 1) + " s to move the " + load.here()
+                    + " workers of this node. Raise SupervisorOptions.drain and the platform's grace period, or add"
+                    + " nodes and rebalance");
+        }
+        return Optional.empty();
+    }
+
+    private static long liveHeap() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .map(MemoryPoolMXBean::getCollectionUsage)
+                .filter(Objects::nonNull)
+                .mapToLong(MemoryUsage::getUsed)
+                .sum();
+    }
+}
