@@ -69,7 +69,8 @@ public final class Self {
     /// As [Node#send].
     public static void send(Dest to, Object message) {
         LocalProcess self = process();
-        self.node.send(to, message);
+        boolean isOwnNotice = self.behaviour instanceof Handoff && message instanceof Notice && self.pid.equals(to);
+        self.node.send(to, isOwnNotice ? new TimerMessage(message) : message);
         self.sent();
     }
 

@@ -79,7 +79,8 @@ final class StateTransfer<S> {
         }
         return now - when.workUntilNanos() < 0
                 && ((linkedWork != null && linkedWork.isRunning(answers))
-                        || (order.isUrgent() && !Suspension.canForwardMailbox(self)));
+                        || (order.isUrgent()
+                                && !Suspension.canForwardMailbox(self, now - when.repliesUntilNanos() >= 0)));
     }
 
     private Exported pack(Object state, @Nullable Answers answers) {

@@ -113,19 +113,21 @@ final class Suspension<S> {
     }
 
     /// Whether a move may overtake the waiting messages without losing one.
-    static boolean canForwardMailbox(LocalProcess server) {
+    ///
+    /// @param dropsSignals whether the signals of links and monitors may be lost, which end with the move anyway
+    static boolean canForwardMailbox(LocalProcess server, boolean dropsSignals) {
         List<Object> items = new ArrayList<>();
         server.mailbox.forEach(items::add);
         return items.stream()
                 .skip(server.mailbox.taken().isPresent() ? 1 : 0)
-                .allMatch(item -> canForward(server.node, item));
+                .allMatch(item -> canForward(server.node, item, dropsSignals));
     }
 
-    private static boolean canForward(Node node, Object item) {
+    private static boolean canForward(Node node, Object item, boolean dropsSignals) {
         return switch (item) {
-            case Traced traced -> canForward(node, traced.item());
+            case Traced traced -> canForward(node, traced.item(), dropsSignals);
             case Request _, HandOver.Order _, Passivation.Order _, TimerMessage _, ProcessAccess.Broadcast _ -> true;
-            case Down _, Exit _, Initialized _ -> false;
+            case Down _, Exit _, Initialized _ -> dropsSignals;
             default -> isSerializable(node, item);
         };
     }
@@ -134,7 +136,7 @@ final class Suspension<S> {
         try {
             var _ = node.encode(message);
             return true;
-        } catch (WireException _) {
+        } catch (RuntimeException _) {
             return false;
         }
     }

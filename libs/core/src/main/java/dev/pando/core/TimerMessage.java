@@ -2,8 +2,8 @@ package dev.pando.core;
 
 import dev.pando.core.internal.ProcessAccess;
 
-/// Wraps a message from a server's own timer. Only servers that may move use it: the successor sets its own
-/// timers, so these messages are not forwarded.
+/// Wraps a message from a server's own timer, or a notice that it sends itself. Only servers that may move use
+/// it: the successor starts its own timers and loops, so these messages are not forwarded.
 record TimerMessage(Object message) {
 
     /// The message inside a mailbox item.

@@ -40,12 +40,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A move gives something up only when the node must otherwise lose more, and each lost state is counted.
+@Tag("slow")
 final class CompleteMovesTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -206,6 +208,24 @@ final class CompleteMovesTest {
         assertThat(old.on(() -> old.rooms.drain(timeout))).isZero();
         pass(1);
         assertThat(polls).allMatch(Future::isDone);
+    }
+
+    @Test
+    void aWaitingMoveYieldsToATerminateAndToAShorterTimeout() {
+        Pod old = new Pod();
+        var renders =
+                old.start(10).stream().map(id -> old.ask(id, new Render(50))).toList();
+        Pod next = new Pod();
+        old.node.spawn(() -> old.rooms.drain(TIMEOUT));
+        pass(1);
+
+        assertThat(old.on(() -> old.rooms.terminate("room0", Duration.ofSeconds(1))))
+                .isTrue();
+        assertThat(old.on(() -> old.rooms.drain(Duration.ofSeconds(4)))).isZero();
+
+        pass(1);
+        assertThat(renders.subList(1, 10)).allMatch(Future::isDone);
+        assertThat(next.count("room1")).isEqualTo(2);
     }
 
     @Test

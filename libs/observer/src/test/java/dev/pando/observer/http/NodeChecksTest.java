@@ -193,7 +193,7 @@ final class NodeChecksTest {
         var proceed = new CompletableFuture<Boolean>();
         node.start(new Init(() -> NodeLifecycle.of(Self.node()).drain().add(new NodeDrain.Part() {
             @Override
-            public void drain(Duration limit) {
+            public void drain(Duration limit, boolean isJvmEnding) {
                 proceed.join();
             }
 

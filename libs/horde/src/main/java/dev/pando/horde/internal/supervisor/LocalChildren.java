@@ -4,6 +4,7 @@ import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
 import dev.pando.core.From;
+import dev.pando.core.HandOver;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
@@ -11,6 +12,7 @@ import dev.pando.core.Ref;
 import dev.pando.core.Restart;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Payload;
@@ -36,6 +38,9 @@ final class LocalChildren {
     /// The maximum back-off while a caller waits for the child, after a failed start or an exit that was not the
     /// child's fault.
     private static final Duration DELAY_ON_DEMAND = Duration.ofSeconds(1);
+
+    /// How long a child may work off its mailbox before it restarts with the state of an older copy.
+    private static final Duration MAILBOX_TIMEOUT = Duration.ofMinutes(1);
 
     private final Node node;
     private final SupervisorOptions options;
@@ -429,7 +434,27 @@ final class LocalChildren {
         local.stateOrigin = Optional.of(began);
         local.merged = merged;
         eventLog.add(Level.INFO, "restarts", running.id(), "it takes the state of an older copy");
-        reload(running);
+        Pid pid = running.pid().orElseThrow();
+        records.change(running, ChildState.STOPPING, running.pid());
+        // The suspension only marks the end of the mailbox, whose casts must not be lost.
+        ProcessAccess.get()
+                .suspend(
+                        node,
+                        pid,
+                        node.newRef(),
+                        Self.pid(),
+                        ProcessAccess.Export.withoutWaiting(node, ProcessAccess.Export.Turn.AFTER_MAILBOX));
+        Self.sendAfter(MAILBOX_TIMEOUT, new SupervisorProtocol.Overdue(pid));
+    }
+
+    /// Stops a suspended process if it waits to restart with the state of an older copy, and returns whether it does.
+    boolean stopForOlderState(HandOver.Suspended suspended) {
+        Optional<Entry> waiting = key(suspended.server())
+                .flatMap(records::mine)
+                .filter(entry ->
+                        mayRestart(entry) && local(entry.key()).stateOrigin.isPresent());
+        waiting.ifPresent(this::reload);
+        return waiting.isPresent();
     }
 
     /// Whether a child is stopping only to reload its state or to passivate, and not permanently.

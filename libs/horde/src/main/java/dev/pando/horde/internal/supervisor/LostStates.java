@@ -56,7 +56,8 @@ final class LostStates {
         this.lastSeries = node.newRef();
     }
 
-    void start() {
+    /// Called every second, because the supervisor that has registered last may have stopped.
+    void listen() {
         if (directory.hasWorkers()) {
             node.dispatchers().register(ANY_SUPERVISOR, receiver(node, ledger));
         }

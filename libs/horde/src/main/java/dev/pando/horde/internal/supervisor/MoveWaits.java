@@ -20,8 +20,14 @@ final class MoveWaits {
 
     /// The wait for a mailbox, and the shortest one for replies.
     private static final long BASE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
-    /// For a supervisor that does not drain at shutdown.
-    private static final Duration DEFAULT_DRAIN = Duration.ofSeconds(20);
+
+    record Deadlines(long repliesNanos, long workNanos) {
+        Deadlines earliest(Deadlines other) {
+            return new Deadlines(
+                    repliesNanos + Math.min(0, other.repliesNanos - repliesNanos),
+                    workNanos + Math.min(0, other.workNanos - workNanos));
+        }
+    }
 
     private final Clock clock;
     private long quarterNanos;
@@ -29,7 +35,7 @@ final class MoveWaits {
 
     MoveWaits(Clock clock, Duration drain) {
         this.clock = clock;
-        this.quarterNanos = nanos(drain.isZero() ? DEFAULT_DRAIN : drain) / 4;
+        this.quarterNanos = nanos(drain.isZero() ? SupervisorDrain.DEFAULT_TIME : drain) / 4;
         this.endNanos = clock.nanos() + Node.FOREVER.toNanos();
     }
 
@@ -49,16 +55,19 @@ final class MoveWaits {
         return Duration.ofNanos(baseNanos() / 4);
     }
 
-    /// The end of the wait for replies, for a move that is requested now.
+    /// The ends of the waits for a move that is requested now.
     ///
     /// @param timeout how long a caller waits for the move
-    long repliesUntil(Optional<Duration> timeout) {
-        return clock.nanos() + Math.min(quarterNanos, nanos(timeout.orElse(Node.FOREVER)) / 2);
+    Deadlines deadlines(Optional<Duration> timeout) {
+        long quarterOfCaller = nanos(timeout.orElse(Node.FOREVER)) / 4;
+        return new Deadlines(
+                clock.nanos() + Math.min(quarterNanos, 2 * quarterOfCaller), clock.nanos() + 3 * quarterOfCaller);
     }
 
-    Export export(Export.Turn turn, long begunNanos, long repliesUntilNanos) {
-        long replies = Math.max(baseNanos(), repliesUntilNanos - begunNanos);
-        return new Export(turn, capped(begunNanos + replies), capped(begunNanos + 3 * quarterNanos));
+    Export export(Export.Turn turn, long begunNanos, Deadlines deadlines) {
+        long replies = Math.max(baseNanos(), deadlines.repliesNanos() - begunNanos);
+        long work = Math.clamp(deadlines.workNanos() - begunNanos, baseNanos(), 3 * quarterNanos);
+        return new Export(turn, capped(begunNanos + replies), capped(begunNanos + work));
     }
 
     boolean isPastReplies(Export export) {

@@ -147,10 +147,15 @@ final class Moves {
     private long steps;
 
     /// @param ifBusy present if the move gives up no reply; runs instead
-    private record Wish(Optional<NodeName> to, long repliesUntilNanos, Optional<Runnable> ifBusy) {
+    private record Wish(Optional<NodeName> to, MoveWaits.Deadlines deadlines, Optional<Runnable> ifBusy) {
 
         boolean isOptional() {
             return ifBusy.isPresent();
+        }
+
+        /// The first target stays, and the caller with the least time decides the waits.
+        Wish and(Wish later) {
+            return isOptional() ? later : new Wish(to, deadlines.earliest(later.deadlines), ifBusy);
         }
     }
 
@@ -227,7 +232,7 @@ final class Moves {
     /// @param to the target node; empty to let the placement choose
     /// @param callerTimeout how long a caller waits for the move
     void want(Payload key, Optional<NodeName> to, Optional<Duration> callerTimeout) {
-        add(key, new Wish(to, waits.repliesUntil(callerTimeout), Optional.empty()));
+        add(key, new Wish(to, waits.deadlines(callerTimeout), Optional.empty()));
     }
 
     /// As [#want], for a move that is not worth a failed call.
@@ -235,11 +240,11 @@ final class Moves {
     /// @param ifBusy runs if the child stays for that reason
     void wantUnlessBusy(Payload key, Optional<NodeName> to, Runnable ifBusy) {
         if (!context.isLeaving()) {
-            add(key, new Wish(to, waits.repliesUntil(Optional.empty()), Optional.of(ifBusy)));
+            add(key, new Wish(to, waits.deadlines(Optional.empty()), Optional.of(ifBusy)));
         }
     }
 
-    private void add(Payload key, Wish wish) {
+    private void add(Payload key, Wish added) {
         if (isIdle()) {
             flow.resetWindows();
         }
@@ -248,9 +253,10 @@ final class Moves {
         }
         Move move = open.get(key);
         Wish known = move == null ? queued.get(key) : move.wish;
-        if (known != null && (wish.isOptional() || !known.isOptional())) {
+        if (known != null && added.isOptional()) {
             return;
         }
+        Wish wish = known == null ? added : known.and(added);
         if (move == null) {
             if (queued.put(key, wish) == null) {
                 queue.add(key);
@@ -473,7 +479,7 @@ final class Moves {
     }
 
     private Export export(Move move) {
-        return waits.export(move.turn, move.begunNanos, move.wish.repliesUntilNanos());
+        return waits.export(move.turn, move.begunNanos, move.wish.deadlines());
     }
 
     /// A target of release 0.5 would handle an unanswered call again.
@@ -796,6 +802,14 @@ final class Moves {
         List.copyOf(open.values()).stream()
                 .filter(move -> move.target.equals(server) && move.phase == Phase.ADOPTING)
                 .forEach(move -> refused(move, new ExitReason.NoConnection(server.node())));
+    }
+
+    /// Cancels a move that still waits for its child, of which no other node knows yet.
+    void cancelUnlessExported(Payload key) {
+        Move move = open.get(key);
+        if (move != null && move.phase == Phase.SUSPENDING) {
+            stay(move, ExitReason.shutdown("it is terminated"));
+        }
     }
 
     /// Cancels the move of a child that this node no longer owns.

@@ -196,7 +196,7 @@ final class SupervisorState implements Moves.Context {
     void start() {
         Self.trapExits(true);
         directory.serverStarts();
-        lostStates.start();
+        lostStates.listen();
         if (directory.hasWorkers()) {
             Pid self = Self.pid();
             NodeLifecycle.of(node).join().afterTreeStart(() -> node.send(self, new IntroductionDue()));
@@ -284,7 +284,7 @@ final class SupervisorState implements Moves.Context {
                 }
             }
             case SupervisorProtocol.RetryRestore(String id, NodeName on) -> {
-                moves.wantUnlessBusy(new Payload(id), Optional.of(on), () -> {});
+                moves.want(new Payload(id), Optional.of(on), Optional.empty());
                 moves.advance();
             }
             case SupervisorProtocol.OfferAgain(String id, long step) -> moves.offerAgain(id, step);
@@ -364,6 +364,7 @@ final class SupervisorState implements Moves.Context {
     }
 
     private void terminate(From<Terminated> from, Payload key) {
+        moves.cancelUnlessExported(key);
         Optional<Entry> known = records.get(key);
         if (guard.refusal().isPresent()) {
             from.reply(Terminated.NO_QUORUM);
@@ -445,7 +446,9 @@ final class SupervisorState implements Moves.Context {
     }
 
     void suspended(HandOver.Suspended suspended) {
-        if (!losers.suspended(suspended) && !suspendedStates.exported(suspended)) {
+        if (!losers.suspended(suspended)
+                && !suspendedStates.exported(suspended)
+                && !children.stopForOlderState(suspended)) {
             children.key(suspended.server())
                     .ifPresent(key -> moves.suspended(key, suspended.id(), suspended.outcome()));
         }
@@ -814,6 +817,7 @@ final class SupervisorState implements Moves.Context {
         fenced.restartAll();
         failover.claimOrphans();
         eventLog.tick();
+        lostStates.listen();
         directory.setLoad(replica.countOwnedBy(node.name()), drainTime);
         lostStates.publish();
         failover.forgetUnclaimed(TOMBSTONE_RETENTION);
