@@ -309,6 +309,22 @@ final class CompleteMovesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    void nodeThatJoinsAHaltedOneMustRestoreAStateToo(boolean isFixed) {
+        Pod first = new Pod();
+        List<String> ids = first.start(20);
+        Pod second = new Pod();
+        faults.nodes().add(new Pod().node);
+        first.shutDown();
+
+        Pod next = new Pod("rooms", Feature.all(), !isFixed);
+        pass(7);
+
+        assertThat(next.halt().isEmpty()).isEqualTo(isFixed);
+        assertThat(ids).map(second::count).containsOnly(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
     void outageHaltsNeitherAProvenNodeNorAllNodes(boolean hitsAll) {
         Pod first = new Pod();
         first.start(20);
@@ -407,7 +423,14 @@ final class CompleteMovesTest {
         }
 
         Pod(String supervisor, Set<Feature> features) {
+            this(supervisor, features, false);
+        }
+
+        Pod(String supervisor, Set<Feature> features, boolean isBroken) {
             node = simulation.start("n" + ++started, Protocols.of(Room.class, Result.class), Resources.of(faults));
+            if (isBroken) {
+                faults.nodes().add(node);
+            }
             Cluster cluster = simulation.join(node, features);
             ClusterAccess.limitMessages(cluster, MESSAGE_BYTES_MAX);
             node.addResources(Resources.of(on(() -> Topics.start(cluster))));

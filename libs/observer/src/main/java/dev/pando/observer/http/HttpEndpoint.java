@@ -9,6 +9,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisable;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.spi.Scheduler;
 import dev.pando.observer.http.PathHandler.Answer;
 import java.io.IOException;
@@ -136,7 +137,9 @@ public final class HttpEndpoint implements Supervisable {
     private void begin() {
         Probes probes = new Probes(node, NAME, checks);
         HttpServer server = bind();
-        server.createContext("/", exchange -> answer(exchange, probes));
+        OpenRequests requests = new OpenRequests(node);
+        NodeLifecycle.of(node).drain().add(requests);
+        server.createContext("/", exchange -> answer(exchange, probes, requests));
         server.setExecutor(this::inTime);
         Runnable unwatch = checks.watchShutdown();
         // Also when the process is killed: the next one needs the port.
@@ -169,7 +172,8 @@ public final class HttpEndpoint implements Supervisable {
         });
     }
 
-    private void answer(HttpExchange exchange, Probes probes) throws IOException {
+    private void answer(HttpExchange exchange, Probes probes, OpenRequests requests) throws IOException {
+        requests.add(exchange);
         try (exchange) {
             PathHandler.Request request = request(exchange);
             Answer answer = answer(request, probes);
@@ -187,12 +191,18 @@ public final class HttpEndpoint implements Supervisable {
                 exchange.sendResponseHeaders(answer.status(), -1);
                 return;
             }
+            if (length.isEmpty()) {
+                // A stream may never end.
+                requests.remove(exchange);
+            }
             // The server takes 0 for an unknown length, and -1 for no content.
             long announced = length.isPresent() && length.getAsLong() == 0 ? -1 : length.orElse(0);
             exchange.sendResponseHeaders(answer.status(), announced);
             try (OutputStream out = exchange.getResponseBody()) {
                 answer.body().writeTo(length.isPresent() ? out : LIMIT.get().forEachWrite(out));
             }
+        } finally {
+            requests.remove(exchange);
         }
     }
 

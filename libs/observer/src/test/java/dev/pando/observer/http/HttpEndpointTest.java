@@ -91,6 +91,16 @@ final class HttpEndpointTest {
         node.close();
     }
 
+    @Test
+    void shutdownWaitsForAnOpenRequest() throws Exception {
+        start(http -> http.serve("/slow", _ -> {
+            Thread closer = Thread.startVirtualThread(node::close);
+            return Answer.text(200, closer.join(Duration.ofMillis(200)) ? "closed" : "open");
+        }));
+
+        assertThat(ask("GET", "/slow").body()).contains("open");
+    }
+
     private Pid start(UnaryOperator<HttpEndpoint> checks) {
         return node.start(Supervisor.of(
                 Strategy.ONE_FOR_ONE,

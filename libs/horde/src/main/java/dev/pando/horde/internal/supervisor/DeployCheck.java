@@ -108,13 +108,9 @@ final class DeployCheck {
                 text(
                         halting,
                         "this build would lose or misread running workers, so it takes none. ",
-                        " To accept the loss, set " + ACCEPT_VARIABLE + "=" + supervisor
-                                + " or SupervisorOptions.acceptStateLoss(true)."),
-                text(
-                        warnings,
-                        "other nodes run workers that this build cannot take over unchanged, which is normal during a"
-                                + " deploy. ",
-                        ""),
+                        " Keep the old nodes, and roll back or fix this build. To accept the loss, set "
+                                + ACCEPT_VARIABLE + "=" + supervisor + " or SupervisorOptions.acceptStateLoss(true)."),
+                text(warnings, "other nodes run workers that this build cannot take over unchanged. ", ""),
                 runsWorkers || peers.count() > 0);
         if (halting.isEmpty() && runsWorkers && peers.hasJoined()) {
             readiness.enterService();

@@ -2,6 +2,7 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
+import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Set;
 ///
 /// **Approach.** A kind is broken only if this node has never restored it, and peers have restored several states
 /// that failed here. The node then keeps asking for one worker, which resumes on its owner if the restore fails again.
+/// A node that joins meanwhile may run the same build, so it too waits for one successful restore.
 ///
 /// **Invariant.** A kind is broken only while a peer runs that has restored it. So it never halts all nodes.
 final class FailedRestores {
@@ -39,13 +41,16 @@ final class FailedRestores {
         long askedNanos;
         int retries;
 
+        /// Whether the proof is that of a halted peer.
+        boolean isSuspected;
+
         Failures(String text, long nowNanos) {
             this.text = text;
             this.askedNanos = nowNanos;
         }
 
         boolean isBroken() {
-            return restoredElsewhere.size() >= PROOFS_MIN && !restorers.isEmpty();
+            return (isSuspected || restoredElsewhere.size() >= PROOFS_MIN) && !restorers.isEmpty();
         }
     }
 
@@ -97,6 +102,28 @@ final class FailedRestores {
         return false;
     }
 
+    /// Sends a new peer the broken kinds. This precedes the records, for which the peer's readiness waits.
+    void warn(Pid server) {
+        byKind.forEach((kind, failures) -> {
+            if (failures.isBroken() && node.understands(server.node(), Feature.COMPLETE_MOVES)) {
+                Self.cast(
+                        server, new SupervisorProtocol.BrokenKind(kind, List.copyOf(failures.restorers), node.name()));
+            }
+        });
+    }
+
+    void suspect(SupervisorProtocol.BrokenKind broken) {
+        if (!restoredKinds.contains(broken.kind()) && !byKind.containsKey(broken.kind())) {
+            var failures = new Failures(
+                    "No restore of " + broken.kind() + " has succeeded on " + broken.on() + ", and none here yet",
+                    now() - RETRY_INTERVAL.toNanos());
+            failures.lastNanos = now() - WARNING_PERIOD.toNanos();
+            failures.isSuspected = true;
+            failures.restorers.addAll(broken.restorers());
+            byKind.put(broken.kind(), failures);
+        }
+    }
+
     /// Whether a child may move here although this node is halted.
     boolean retries(Entry theirs) {
         Failures failures = byKind.get(Specs.kindOf(theirs.spec()));
@@ -106,7 +133,7 @@ final class FailedRestores {
     /// Retries the broken kinds, and forgets failures that no longer matter. Called every second.
     void tick() {
         byKind.forEach((kind, failures) -> {
-            failures.restorers.removeIf(owner -> !peers.has(owner));
+            failures.restorers.removeIf(owner -> !peers.has(owner) && !peers.isAboutToMeet(owner.node()));
             if (failures.isBroken() && !peers.isLeaving() && now() - failures.askedNanos >= RETRY_INTERVAL.toNanos()) {
                 retry(kind, failures);
             }
@@ -126,7 +153,7 @@ final class FailedRestores {
         theirs.stream()
                 .filter(entry -> placer.mayRunHere(entry.spec(), true))
                 .findFirst()
-                .ifPresentOrElse(this::askFor, failures.restorers::clear);
+                .ifPresentOrElse(this::askFor, () -> failures.restorers.removeIf(_ -> peers.hasJoined()));
     }
 
     private void askFor(Entry theirs) {

@@ -137,11 +137,15 @@ final class GracefulShutdown {
     ///
     /// @param expectsQuorum whether enough voters are connected, so that suspended children are about to resume
     void answerIfDone(BooleanSupplier expectsQuorum) {
-        if ((!waiting.isEmpty() || !drains.isEmpty()) && moves.isIdle() && losers.isIdle() && !merges.isWaiting()) {
+        if ((!waiting.isEmpty() || !drains.isEmpty())
+                && moves.isIdle()
+                && losers.isIdle()
+                && !merges.isWaiting()
+                && !children.hasUnconfirmedEnds()) {
             List<Entry> left = records.mine();
             if (left.stream()
                     .noneMatch(entry -> entry.state() == ChildState.STARTING
-                            || children.mayRestart(entry)
+                            || entry.state() == ChildState.STOPPING
                             || (entry.state() == ChildState.SUSPENDED
                                     && entry.isHandoff()
                                     && expectsQuorum.getAsBoolean()))) {

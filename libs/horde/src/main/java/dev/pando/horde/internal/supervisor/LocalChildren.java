@@ -58,6 +58,7 @@ final class LocalChildren {
     private final GroupedLog eventLog;
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
     private final Map<Payload, Local> locals = new LinkedHashMap<>();
+    private int unconfirmedEnds;
 
     /// The data of a child that is not replicated.
     private static final class Local {
@@ -458,7 +459,7 @@ final class LocalChildren {
     }
 
     /// Whether a child is stopping only to reload its state or to passivate, and not permanently.
-    boolean mayRestart(Entry entry) {
+    private boolean mayRestart(Entry entry) {
         return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
     }
 
@@ -635,8 +636,17 @@ final class LocalChildren {
         if (local != null && !local.terminators.isEmpty()) {
             // Answer only after a peer has confirmed the end. Otherwise the loss of this node could bring the
             // child back.
-            records.whenKnown(end, () -> local.terminators.forEach(from -> from.reply(Terminated.DONE)));
+            unconfirmedEnds++;
+            records.whenKnown(end, () -> {
+                unconfirmedEnds--;
+                local.terminators.forEach(from -> from.reply(Terminated.DONE));
+            });
         }
+    }
+
+    /// Whether a caller still waits for a peer to confirm the end of a child.
+    boolean hasUnconfirmedEnds() {
+        return unconfirmedEnds > 0;
     }
 
     /// Stops a local child that another node has terminated.

@@ -183,6 +183,10 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @Requires(Feature.COMPLETE_MOVES)
     record RestoredElsewhere(String id, Owner by) implements SupervisorProtocol, Cast {}
 
+    /// A halted peer warns a newer node, which may run the same build.
+    @Requires(Feature.COMPLETE_MOVES)
+    record BrokenKind(String kind, List<Owner> restorers, NodeName on) implements SupervisorProtocol, Cast {}
+
     /// A halted peer asks for a child, to try its `restore` again.
     @Requires(Feature.COMPLETE_MOVES)
     record RetryRestore(String id, NodeName on) implements SupervisorProtocol, Cast {}

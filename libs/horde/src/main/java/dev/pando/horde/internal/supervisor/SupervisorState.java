@@ -283,6 +283,11 @@ final class SupervisorState implements Moves.Context {
                     deployCheck.evaluate();
                 }
             }
+            case SupervisorProtocol.BrokenKind broken -> {
+                if (!directory.readiness().isInService()) {
+                    restores.suspect(broken);
+                }
+            }
             case SupervisorProtocol.RetryRestore(String id, NodeName on) -> {
                 moves.want(new Payload(id), Optional.of(on), Optional.empty());
                 moves.advance();
@@ -601,6 +606,9 @@ final class SupervisorState implements Moves.Context {
             return;
         }
         boolean hasChanged = builds.learn(introduction.server(), introduction.build());
+        if (!peers.knows(introduction.server())) {
+            restores.warn(introduction.server());
+        }
         if (peers.met(introduction)) {
             otherScopes.sendKnownScopes(introduction);
             rebalancer.membersChanged();
