@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Load is no failure, and the costs of a supervisor grow neither with its age nor with its nodes.
+@Tag("slow")
 final class BusySupervisorTest {
 
     private Duration specTime = Duration.ZERO;

@@ -20,11 +20,11 @@ final class CapacityCheckTest {
 
     @Test
     void tooManyWorkersForTheDrainWarnUntilItIsRaisedOrOff() {
-        assertThat(CapacityCheck.problem(new Load(500_000, 900_000, DRAIN), 10).orElseThrow())
-                .contains("500000 workers", "SupervisorOptions.drain");
-        assertThat(CapacityCheck.problem(new Load(500_000, 900_000, DRAIN.multipliedBy(10)), 10))
+        assertThat(CapacityCheck.problem(new Load(100_000, 900_000, DRAIN), 10).orElseThrow())
+                .contains("100000 workers", "SupervisorOptions.drain");
+        assertThat(CapacityCheck.problem(new Load(100_000, 900_000, DRAIN.multipliedBy(10)), 10))
                 .isEmpty();
-        assertThat(CapacityCheck.problem(new Load(500_000, 900_000, Duration.ZERO), 10))
+        assertThat(CapacityCheck.problem(new Load(100_000, 900_000, Duration.ZERO), 10))
                 .isEmpty();
     }
 }
