@@ -42,6 +42,9 @@ final class SimulatedApplications {
     /// Below the drain's deadline. The feeds' last casts may be undeliverable then, which costs each node 5 s.
     private static final Duration CLUSTER_SHUTDOWN_MAX = Duration.ofSeconds(18);
 
+    /// A refused move is retried after 30 s.
+    private static final int BALANCE_SECONDS_MAX = 40;
+
     /// How the program runs its tree, and ends it.
     private enum Form {
         CLOSE,
@@ -143,14 +146,17 @@ final class SimulatedApplications {
     }
 
     private void requireBalance(SimulatedNodes<Node> judge) {
-        judge.runFor(Duration.ofSeconds(5));
         Instance any = running.values().iterator().next();
-        judge.require(new Verdict(judge.call(
+        Supplier<Verdict> balance = () -> new Verdict(judge.call(
                 any.node,
                 () -> any.application.supervisors().stream()
                         .filter(supervisor -> supervisor.misplaced(WholeApplication.TIMEOUT) > 0)
                         .map(supervisor -> supervisor + " is not balanced after the deploy")
-                        .toList())));
+                        .toList()));
+        for (int seconds = 0; seconds < BALANCE_SECONDS_MAX && !balance.get().isSound(); seconds++) {
+            judge.runFor(Duration.ofSeconds(1));
+        }
+        judge.require(balance.get().and(journal.safety()));
     }
 
     private Duration noneOrUpTo(int millis) {

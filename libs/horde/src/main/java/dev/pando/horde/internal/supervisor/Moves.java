@@ -237,7 +237,7 @@ final class Moves {
 
     /// As [#want], for a move that is not worth a failed call.
     ///
-    /// @param ifBusy runs if the child stays for that reason
+    /// @param ifBusy runs if the child stays for that reason, or because its target is not ready
     void wantUnlessBusy(Payload key, Optional<NodeName> to, Runnable ifBusy) {
         if (!context.isLeaving()) {
             add(key, new Wish(to, waits.deadlines(Optional.empty()), Optional.of(ifBusy)));
@@ -723,6 +723,10 @@ final class Moves {
                 move.failedOn.add(move.target.node());
             }
             refused(move, reason);
+            if (!tried) {
+                // A new node refuses children until it has a quorum.
+                move.wish.ifBusy().ifPresent(Runnable::run);
+            }
             advance();
         }
     }
