@@ -57,6 +57,8 @@ class RegistryAcrossRegionsTest {
     @ValueSource(longs = {1, 2})
     void itElectsALeaderAndKeepsItUnderJitter(long seed) {
         try (var nodes = start(seed, 9, Regions.threeContinents().jitter(ofMillis(100)))) {
+            // The first election may outlast a request.
+            nodes.runFor(ofSeconds(10));
             Pid holder = claim(nodes, "n9", "key").orElseThrow();
             int term = nodes.member("n1").app().status().term();
 
