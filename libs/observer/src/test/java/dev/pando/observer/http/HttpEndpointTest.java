@@ -95,7 +95,7 @@ final class HttpEndpointTest {
     void shutdownWaitsForAnOpenRequest() throws Exception {
         start(http -> http.serve("/slow", _ -> {
             Thread closer = Thread.startVirtualThread(node::close);
-            return Answer.text(200, closer.join(Duration.ofMillis(200)) ? "closed" : "open");
+            return PathHandler.Answer.text(200, closer.join(Duration.ofMillis(200)) ? "closed" : "open");
         }));
 
         assertThat(ask("GET", "/slow").body()).contains("open");
