@@ -33,6 +33,11 @@ final class Arrivals {
 
     private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(2);
 
+    /// How long a peer's request waits for the records of a node that has just connected.
+    private static final Duration RECORDS_TIMEOUT = Duration.ofMillis(500);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
     /// Timer: a wait may be over.
     record Due() implements Notice {}
 
@@ -138,6 +143,23 @@ final class Arrivals {
             waiting.removeIf(isDue);
             due.forEach(one -> one.start().run());
         }
+    }
+
+    /// Postpones a peer's request for a new worker while this node is meeting the rest of its cluster. Those
+    /// nodes cannot choose it yet, and may start the worker elsewhere.
+    ///
+    /// @return whether the request will arrive again
+    boolean postpones(SupervisorProtocol.Place request) {
+        if (!peers.isJoining() || !isWanted.test(request.requester().node())) {
+            return false;
+        }
+        refresh();
+        boolean isMeeting = ClusterAccess.connections(cluster).hasOpenHandshakes()
+                || awaited.values().stream().anyMatch(one -> now() - one.sinceNanos() < RECORDS_TIMEOUT.toNanos());
+        if (isMeeting) {
+            Self.sendAfter(POLL_INTERVAL, request);
+        }
+        return isMeeting;
     }
 
     private long now() {

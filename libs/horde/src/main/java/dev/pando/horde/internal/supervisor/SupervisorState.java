@@ -242,8 +242,7 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.CatchUp catchUp -> Self.from(catchUp).reply(true);
             case SupervisorProtocol.ListOwned list -> Self.from(list).reply(records.page(list.after(), list.limit()));
             case SupervisorProtocol.Count count -> Self.from(count).reply(status());
-            case SupervisorProtocol.Place(ChildSpec spec, Pid requester, int hops) ->
-                router.route(specs.received(spec, Owner.of(requester)), requester, hops);
+            case SupervisorProtocol.Place place -> place(place);
             case SupervisorProtocol.PlaceOn(String id, Pid server) -> router.placeOn(id, server);
             case SupervisorProtocol.Placed(Entry entry, boolean started) -> placed(fromOwner(entry), started);
             case SupervisorProtocol.NotPlaced(String id, ExitReason reason) ->
@@ -365,6 +364,12 @@ final class SupervisorState implements Moves.Context {
             // The node may have registered the class of this spec just now.
             peers.announceBuild();
             router.start(spec, from, deadlineNanos);
+        }
+    }
+
+    private void place(SupervisorProtocol.Place place) {
+        if (records.get(new Payload(place.spec().id())).isPresent() || !arrivals.postpones(place)) {
+            router.route(specs.received(place.spec(), Owner.of(place.requester())), place.requester(), place.hops());
         }
     }
 
