@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SimulatedWorkersTest {
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {1, 2, 3, 4, 700_012, 710_072})
     void restartsLoseNoStateAndDoubleNoMessage(long seed) {
         var trial = new Trial(Simulation.of(seed), 5, 5, Duration.ZERO, Optional.empty(), Optional.empty());
 

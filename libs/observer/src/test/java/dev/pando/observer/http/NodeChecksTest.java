@@ -207,7 +207,7 @@ final class NodeChecksTest {
         Thread closing = Thread.startVirtualThread(node::close);
         try {
             Poll.until(() -> NodeLifecycle.of(node).phase() == NodeLifecycle.Phase.DRAINING);
-            assertThat(probes.notReady()).contains(node + " stops");
+            assertThat(probes.notReady()).contains(node + " is closed");
             assertThat(probes.notLive()).isEmpty();
         } finally {
             proceed.complete(true);
