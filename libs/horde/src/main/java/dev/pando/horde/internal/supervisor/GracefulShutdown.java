@@ -102,8 +102,10 @@ final class GracefulShutdown {
 
     private void begin(boolean isLastResort, Optional<Duration> callerTimeout) {
         peers.leave(isLastResort);
-        hadStates |= records.mine().stream().anyMatch(Entry::isHandoff);
-        records.mine().stream()
+        List<Entry> mine = records.mine();
+        hadStates |= mine.stream().anyMatch(Entry::isHandoff);
+        mine.forEach(children::hurryRestart);
+        mine.stream()
                 .filter(Entry::mayLeave)
                 .forEach(entry -> moves.want(entry.key(), Optional.empty(), callerTimeout));
         moves.advance();

@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
@@ -445,15 +446,23 @@ final class LocalChildren {
                         node.newRef(),
                         Self.pid(),
                         ProcessAccess.Export.withoutWaiting(node, ProcessAccess.Export.Turn.AFTER_MAILBOX));
-        Self.sendAfter(MAILBOX_TIMEOUT, new SupervisorProtocol.Overdue(pid));
+        Self.sendAfter(moves.isLeaving() ? ChildSpec.SHUTDOWN : MAILBOX_TIMEOUT, new SupervisorProtocol.Overdue(pid));
+    }
+
+    /// Limits a child's time for its mailbox if it waits to take an older state, which a drain must still move.
+    void hurryRestart(Entry entry) {
+        if (awaitsOlderState(entry)) {
+            entry.pid().ifPresent(pid -> Self.sendAfter(ChildSpec.SHUTDOWN, new SupervisorProtocol.Overdue(pid)));
+        }
+    }
+
+    private boolean awaitsOlderState(Entry entry) {
+        return mayRestart(entry) && local(entry.key()).stateOrigin.isPresent();
     }
 
     /// Stops a suspended process if it waits to restart with the state of an older copy, and returns whether it does.
     boolean stopForOlderState(HandOver.Suspended suspended) {
-        Optional<Entry> waiting = key(suspended.server())
-                .flatMap(records::mine)
-                .filter(entry ->
-                        mayRestart(entry) && local(entry.key()).stateOrigin.isPresent());
+        Optional<Entry> waiting = key(suspended.server()).flatMap(records::mine).filter(this::awaitsOlderState);
         waiting.ifPresent(this::reload);
         return waiting.isPresent();
     }
@@ -481,6 +490,13 @@ final class LocalChildren {
                 if (isTerminated(key)) {
                     end(key);
                 } else {
+                    if (awaitsOlderState(entry) && reason.equals(ExitReason.killed())) {
+                        eventLog.add(
+                                Level.WARN,
+                                "has dropped the mailbox of",
+                                entry.id(),
+                                "it must take the state of an older copy");
+                    }
                     launch(key);
                 }
             }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// limit would slow a drain to a distant node, or of workers with slow callbacks.
 ///
 /// **Approach.** Each target has a congestion window that follows the delay of its claims, as in TCP Vegas
-/// (Brakmo and Peterson, 1995). All targets share a budget of bytes. A move reserves the size of recent states
-/// until its own is known.
+/// (Brakmo and Peterson, 1995). All targets share a budget of bytes. A move reserves the mean size of recent
+/// states until its own is known.
 ///
 /// **Invariant.** A slow worker or target holds up no others. A worker leaves the window on its target's claim,
 /// however long `restore` takes, and after [#BUSY_AFTER] if it has not been sent. One target gets at most half of
@@ -36,6 +36,11 @@ final class MoveFlow {
 
     /// Until the size of a state is known, one of so many workers begins, and at least so many.
     private static final int FIRST_SAMPLE = 8;
+
+    private static final int MEAN_SAMPLES = 16;
+
+    /// A claimed state counts so much less. Its copies in transit are gone, and its `restore` may take seconds.
+    private static final int CLAIMED_DISCOUNT = 4;
 
     /// No window can measure the cost of a shard, which reads its entities after the move.
     private static final int CONCURRENT_SHARDS = 4;
@@ -142,13 +147,10 @@ final class MoveFlow {
 
     void sent(Ref move, Pid target, long stateBytes, long nowNanos) {
         if (hasWorkers) {
-            recentBytes = OptionalLong.of(Math.max(stateBytes, decayed(recentBytes.orElse(0))));
+            long mean = recentBytes.orElse(stateBytes);
+            recentBytes = OptionalLong.of(mean + (stateBytes - mean) / MEAN_SAMPLES);
             put(move, new Share(lane(target), stateBytes, true, OptionalLong.of(nowNanos)));
         }
-    }
-
-    private static long decayed(long estimate) {
-        return estimate - estimate / 32;
     }
 
     /// Notes that the target has claimed or refused a child.
@@ -159,7 +161,7 @@ final class MoveFlow {
             long trip = nowNanos - share.sentNanos().getAsLong();
             lane.shortestTripNanos = Math.min(lane.shortestTripNanos, trip);
             lane.resize(trip - lane.shortestTripNanos <= QUEUE_DELAY_MAX.toNanos() ? 1 : -1);
-            put(move, new Share(lane, share.bytes(), false, share.sentNanos()));
+            put(move, new Share(lane, share.bytes() / CLAIMED_DISCOUNT, false, share.sentNanos()));
         }
     }
 

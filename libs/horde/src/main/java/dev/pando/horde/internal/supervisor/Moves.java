@@ -403,6 +403,10 @@ final class Moves {
         advance();
     }
 
+    boolean isLeaving() {
+        return context.isLeaving();
+    }
+
     boolean isIdle() {
         return open.isEmpty() && queued.isEmpty();
     }

@@ -61,6 +61,26 @@ final class MoveFlowTest {
     }
 
     @Test
+    void statesThatWaitForASlowRestoreLetOthersMove() {
+        var flow = new MoveFlow(true, BUDGET, _ -> false);
+
+        fill(flow, TARGET, 4 << 20, 100).forEach(move -> flow.answered(move, now));
+
+        assertThat(fill(flow, TARGET, 4 << 20, 92)).hasSize(6);
+    }
+
+    @Test
+    void oneLargeStateDoesNotThrottleSmallOnes() {
+        var flow = new MoveFlow(true, BUDGET, _ -> false);
+        round(flow, 1);
+        fill(flow, TARGET, BUDGET, 1).forEach(flow::remove);
+
+        flow.begun(new Ref(TARGET.node(), 1, ++moves), TARGET, true, 100);
+
+        assertThat(flow.admits(TARGET, 99, now)).isTrue();
+    }
+
+    @Test
     void shardsMoveFourAtATimeUnlessTheirBacklogIsBehind() {
         var flow = new MoveFlow(false, BUDGET, _ -> false);
         flow.backlogBegins(now);
