@@ -393,7 +393,8 @@ final class HttpEndpointTest {
         // A process has its name before its init has opened the port.
         Poll.eventually(() -> {
             assertThatCode(() -> answers("/ready", 200, "ready\n")).doesNotThrowAnyException();
-            assertThat(machine.hooks).hasSize(1);
+            // That of the endpoint, and that of the node's drain.
+            assertThat(machine.hooks).hasSize(2);
         });
     }
 

@@ -149,7 +149,7 @@ public final class Join {
     }
 
     private void runStartActions() {
-        for (Runnable action : startActions) {
+        for (Runnable action : List.copyOf(startActions)) {
             if (!isTreeStarting() && startActions.remove(action)) {
                 action.run();
             }
@@ -222,7 +222,7 @@ public final class Join {
 
     /// The open holds, after those have been closed that have timed out.
     private List<Hold> open() {
-        for (Hold hold : holds) {
+        for (Hold hold : List.copyOf(holds)) {
             if (now() - hold.deadlineNanos >= 0 && holds.remove(hold)) {
                 log.atLevel(hold.discovers() ? Level.WARN : Level.DEBUG)
                         .log(
