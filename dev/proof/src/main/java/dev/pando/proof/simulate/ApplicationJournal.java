@@ -3,7 +3,6 @@ package dev.pando.proof.simulate;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
-import dev.pando.proof.simulate.WholeApplication.Key;
 import dev.pando.testkit.Simulation;
 import dev.pando.testkit.Verdict;
 import java.time.Duration;
@@ -19,7 +18,7 @@ final class ApplicationJournal {
 
     private final Simulation simulation;
     private final List<String> faults = new ArrayList<>();
-    private final Map<Key, Integer> counts = new LinkedHashMap<>();
+    private final Map<WholeApplication.Key, Integer> counts = new LinkedHashMap<>();
     private final Map<Integer, String> unhandled = new LinkedHashMap<>();
     private BooleanSupplier isSingletonAlive = () -> false;
     private int events;
@@ -35,18 +34,18 @@ final class ApplicationJournal {
     }
 
     /// Returns the number of a new event.
-    int sent(Key to) {
+    int sent(WholeApplication.Key to) {
         unhandled.put(events, "event " + events + " from " + Self.node() + " to " + to + " is lost");
         return events++;
     }
 
-    void starts(Key worker, int count) {
+    void starts(WholeApplication.Key worker, int count) {
         if (count != counts.getOrDefault(worker, 0)) {
             fault(worker + " has a count of " + count + " instead of " + counts.get(worker));
         }
     }
 
-    void handles(Key worker, int event, int count) {
+    void handles(WholeApplication.Key worker, int event, int count) {
         starts(worker, count);
         counts.put(worker, count + 1);
         if (unhandled.remove(event) == null) {

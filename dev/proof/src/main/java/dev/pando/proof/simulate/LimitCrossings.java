@@ -25,7 +25,7 @@ final class LimitCrossings {
     private static final int KEPT_REPLIES = 1_000;
     private static final Duration MAILBOX_WAIT = Duration.ofSeconds(2);
     private static final Duration STEP = Duration.ofMillis(200);
-    private static final Duration TIMEOUT = Duration.ofSeconds(300);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     /// A value above this share of its limit may count as beyond it.
     private static final double SAFE_SHARE = 0.9;
 

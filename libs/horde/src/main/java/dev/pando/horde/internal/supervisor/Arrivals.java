@@ -92,7 +92,7 @@ final class Arrivals {
         expectNothingFrom(other);
     }
 
-    /// @return whether the monitor was one of this class
+    /// Returns whether the monitor was one of this class.
     boolean down(Down down) {
         for (NodeName other : List.copyOf(awaited.keySet())) {
             Awaited one = requireNonNull(awaited.get(other));

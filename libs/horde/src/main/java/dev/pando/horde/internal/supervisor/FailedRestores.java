@@ -89,7 +89,7 @@ final class FailedRestores {
         }
     }
 
-    /// @return whether a kind has just turned out to be broken
+    /// Returns whether a kind has just turned out to be broken.
     boolean restoredElsewhere(String id, Owner by) {
         for (Failures failures : byKind.values()) {
             if (failures.failed.remove(id)) {
