@@ -7,9 +7,11 @@ import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the node joining until a topology has tried the addresses of its first answer. Confined to the topology's
@@ -22,6 +24,9 @@ final class FirstRound {
     private final Join.Hold hold;
     private final long notBeforeNanos;
     private final Map<Endpoint, InetSocketAddress> addresses = new ConcurrentHashMap<>();
+
+    /// The members that have answered. Their connections may close for a moment while groups merge.
+    private final Set<Endpoint> answered = new HashSet<>();
 
     FirstRound(Cluster cluster, Topology topology) {
         this.cluster = cluster;
@@ -69,6 +74,11 @@ final class FirstRound {
         ClusterAccess.Sighting seen = Optional.ofNullable(addresses.get(endpoint))
                 .map(ClusterAccess.connections(cluster)::sighting)
                 .orElse(ClusterAccess.Sighting.NO_ANSWER);
+        if (seen == ClusterAccess.Sighting.MEMBER) {
+            answered.add(endpoint);
+        } else if (seen == ClusterAccess.Sighting.NO_ANSWER && answered.contains(endpoint)) {
+            seen = ClusterAccess.Sighting.MEMBER;
+        }
         int attempts = seen == ClusterAccess.Sighting.MEMBER ? 2 : 1;
         return target.failures() < attempts ? seen : ClusterAccess.Sighting.NO_MEMBER;
     }
