@@ -274,6 +274,7 @@ final class ProcessStarter {
             // Waiting for other processes is much cheaper in a process than on a platform thread.
             closer = make(Launch.of((ProcessBody) this::drainAndStop), null);
             closed = true;
+            node.lifecycle().closedBy(Thread.currentThread());
             if (node.lifecycle().drain().isEmpty()) {
                 node.lifecycle().beginStop();
             }
@@ -313,15 +314,11 @@ final class ProcessStarter {
         Duration timeout = closeTimeout();
         long deadline = node.deadline(timeout);
         // An application drains the node itself, after its `beforeStop`.
-        List<Pid> started = rootsInStopOrder();
-        stop(
-                started.subList(
-                        0,
-                        node.whereis(ApplicationLeader.NAME)
-                                        .map(started::indexOf)
-                                        .orElse(-1)
-                                + 1),
-                deadline);
+        Optional<Pid> leader = node.whereis(ApplicationLeader.NAME);
+        if (leader.isPresent()) {
+            List<Pid> started = rootsInStopOrder();
+            stop(started.subList(0, started.indexOf(leader.get()) + 1), deadline);
+        }
         NodeDrain drain = node.lifecycle().drain();
         long stopDeadline = node.deadline(drain.run(
                 timeout, timeout.minusNanos(deadline - node.host().clock().nanos())));

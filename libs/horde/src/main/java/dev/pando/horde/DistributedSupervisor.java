@@ -637,7 +637,7 @@ public final class DistributedSupervisor implements Supervisable {
         public SupervisorDrain init() {
             Self.trapExits(true);
             var drain = new SupervisorDrain(
-                    supervisor.node, supervisor.server, supervisor.directory, supervisor.options.drain());
+                    supervisor.cluster, supervisor.server, supervisor.directory, supervisor.options.drain());
             NodeLifecycle lifecycle = NodeLifecycle.of(supervisor.node);
             // Shards move when the tree stops, because their node first finishes its calls and jobs.
             if (supervisor.directory.hasWorkers()) {
@@ -658,7 +658,7 @@ public final class DistributedSupervisor implements Supervisable {
                 NodeLifecycle.of(supervisor.node).components().unregister(supervisor.server.value());
             }
             CastQueues.flushAll(supervisor.node, supervisor.route);
-            boolean hadChildren = drain.runsProcesses();
+            boolean hadChildren = drain.needsDrain(false) && drain.runsProcesses();
             drain.finish();
             if (hadChildren && !drain.runsProcesses()) {
                 // The children may have cast until they moved.

@@ -5,6 +5,7 @@ import static dev.pando.horde.CounterNode.TIMEOUT;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.cluster.Singleton;
 import dev.pando.cluster.discovery.Discovery;
@@ -13,6 +14,7 @@ import dev.pando.cluster.discovery.Endpoint;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.discovery.Topology;
 import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitException;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
@@ -94,6 +96,22 @@ final class NodeJoinTest {
 
     private static Singleton singleton(CounterNode on) {
         return Singleton.mayRunTwice(on.cluster(), ChildSpec.of("visits", new CounterNode.Counter()));
+    }
+
+    @Test
+    void aMemberThatHasAnsweredKeepsTheNodeJoiningThroughASilence() {
+        Topologies discovery = discovery(Duration.ZERO);
+        old.start();
+        old.add("ada", 100, TIMEOUT);
+        next.start(discovery);
+        simulation.runFor(ofMillis(15));
+        simulation.cut(List.of("old"), List.of("next"));
+        assertThat(next.cluster().nodes()).isEmpty();
+
+        assertThatThrownBy(() -> next.add("ada", 0, ofSeconds(2))).isInstanceOf(ExitException.class);
+
+        simulation.heal();
+        assertThat(next.add("ada", 0, TIMEOUT)).isEqualTo(100);
     }
 
     @Test

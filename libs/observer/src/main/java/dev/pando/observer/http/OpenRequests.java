@@ -4,10 +4,11 @@ import com.sun.net.httpserver.HttpExchange;
 import dev.pando.core.Node;
 import dev.pando.core.internal.Pause;
 import dev.pando.core.internal.lifecycle.NodeDrain;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Lets the requests of an [HttpEndpoint] finish before its node stops. Thread-safe.
@@ -17,25 +18,32 @@ final class OpenRequests implements NodeDrain.Part {
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
     private final Node node;
-    private final Set<HttpExchange> open = ConcurrentHashMap.newKeySet();
+    private final Map<HttpExchange, Thread> open = new ConcurrentHashMap<>();
 
     OpenRequests(Node node) {
         this.node = node;
     }
 
     void add(HttpExchange exchange) {
-        open.add(exchange);
+        open.put(exchange, Thread.currentThread());
     }
 
     void remove(HttpExchange exchange) {
         open.remove(exchange);
     }
 
+    @Override
+    public boolean needsDrain(boolean isJvmEnding) {
+        return !open.isEmpty();
+    }
+
     /// Later requests do not extend the wait, since they may never cease.
     @Override
     public void drain(Duration limit, boolean isJvmEnding) {
-        List<HttpExchange> begun = List.copyOf(open);
-        var _ = Pause.until(node, () -> Collections.disjoint(open, begun), Collections.min(List.of(limit, WAIT_MAX)));
+        open.values().removeIf(NodeLifecycle.of(node)::isClosedBy);
+        List<HttpExchange> begun = List.copyOf(open.keySet());
+        var _ = Pause.until(
+                node, () -> Collections.disjoint(open.keySet(), begun), Collections.min(List.of(limit, WAIT_MAX)));
         begun.forEach(open::remove);
     }
 

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -99,6 +100,24 @@ final class HttpEndpointTest {
         }));
 
         assertThat(ask("GET", "/slow").body()).contains("open");
+    }
+
+    @Test
+    void shutdownDoesNotWaitForTheRequestThatHasAskedForIt() {
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        start(http -> http.serve("/stop", _ -> {
+            node.close();
+            closed.complete(null);
+            return PathHandler.Answer.text(200, "closed");
+        }));
+
+        var _ = client.sendAsync(
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + address.getPort() + "/stop"))
+                        .build(),
+                HttpResponse.BodyHandlers.discarding());
+
+        Poll.eventually(() -> assertThat(node.isClosed()).isTrue());
+        assertThat(closed).succeedsWithin(Duration.ofSeconds(4));
     }
 
     private Pid start(UnaryOperator<HttpEndpoint> checks) {

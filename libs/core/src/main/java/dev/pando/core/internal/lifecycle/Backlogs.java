@@ -52,6 +52,9 @@ public final class Backlogs {
     /// Waits for the casts that are queued now, as long as any of them is delivered within the [#TIMEOUT]. A queue that
     /// has stalled delays no later flush, until it makes progress.
     public void flush(Predicate<Backlog> wanted, Duration limit) {
+        if (isEmpty()) {
+            return;
+        }
         long begun = node.host().clock().nanos();
         Map<Backlog, Long> targets = targets(wanted);
         Map<Backlog, Long> completedBefore = completed();

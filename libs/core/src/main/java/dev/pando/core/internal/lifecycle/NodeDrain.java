@@ -7,14 +7,13 @@ import dev.pando.core.Self;
 import dev.pando.core.internal.LogText;
 import dev.pando.core.internal.ProcessAccess;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +40,11 @@ public final class NodeDrain {
         ///
         /// @param isJvmEnding whether the JVM may end next, without stopping any process
         void drain(Duration limit, boolean isJvmEnding);
+
+        /// Whether a drain could achieve anything. A node without peers stops faster without one.
+        default boolean needsDrain(boolean isJvmEnding) {
+            return true;
+        }
 
         /// The time for a drain, if the user has set one.
         default Optional<Duration> configuredTime() {
@@ -98,10 +102,13 @@ public final class NodeDrain {
 
     /// A default deadline, extended so that each configured drain time fits.
     public Duration deadline(Duration byDefault) {
-        return parts.values().stream()
-                .flatMap(part -> part.configuredTime().stream())
-                .map(time -> time.compareTo(Node.FOREVER) < 0 ? time.plus(time.dividedBy(SHARES - 1)) : Node.FOREVER)
-                .reduce(byDefault, BinaryOperator.maxBy(Comparator.naturalOrder()));
+        Duration deadline = byDefault;
+        for (Part part : parts.values()) {
+            Duration time = part.configuredTime().orElse(Duration.ZERO);
+            Duration needed = time.compareTo(Node.FOREVER) < 0 ? time.plus(time.dividedBy(SHARES - 1)) : Node.FOREVER;
+            deadline = Collections.max(List.of(deadline, needed));
+        }
+        return deadline;
     }
 
     /// Warns if a deadline that the user has set cuts a configured drain time short.
@@ -152,15 +159,15 @@ public final class NodeDrain {
     /// Drains only the parts under a supervisor that is about to stop. If the whole node has been drained, this
     /// resumes its deadline instead.
     public void runForTree(Pid supervisor, Duration deadline) {
+        if (ended) {
+            shareEndNanos = now() + nanos(drainShare(deadline)) - spentNanos.get();
+            return;
+        }
         List<Part> below = parts.entrySet().stream()
                 .filter(part -> ProcessAccess.get().isBelow(node, part.getKey(), supervisor))
                 .map(Map.Entry::getValue)
                 .toList();
-        if (ended) {
-            shareEndNanos = now() + nanos(drainShare(deadline)) - spentNanos.get();
-        } else if (!below.isEmpty()) {
-            handOver(below, drainShare(deadline), false);
-        }
+        handOver(below, drainShare(deadline), false);
     }
 
     /// Waits for the casts of a process that stops: for the rest of the drain's share if the node shuts down.
@@ -182,10 +189,15 @@ public final class NodeDrain {
 
     private void handOver(List<Part> drained, Duration time, boolean isJvmEnding) {
         Duration limit = time.isNegative() ? Duration.ZERO : time;
-        List<ProcessBody> bodies = drained.stream()
-                .<ProcessBody>map(part -> () -> part.drain(limit, isJvmEnding))
-                .toList();
-        ProcessAccess.get().runAll(node, bodies, limit);
+        List<ProcessBody> bodies = new ArrayList<>();
+        for (Part part : drained) {
+            if (part.needsDrain(isJvmEnding)) {
+                bodies.add(() -> part.drain(limit, isJvmEnding));
+            }
+        }
+        if (!bodies.isEmpty()) {
+            ProcessAccess.get().runAll(node, bodies, limit);
+        }
     }
 
     private static Duration drainShare(Duration deadline) {

@@ -2,6 +2,7 @@ package dev.pando.core.internal.lifecycle;
 
 import dev.pando.core.Node;
 import dev.pando.core.internal.ProcessAccess;
+import org.jspecify.annotations.Nullable;
 
 /// Lets a node join and leave its cluster as a whole. Thread-safe.
 ///
@@ -26,6 +27,7 @@ public final class NodeLifecycle {
     private final NodeDrain drain;
     private final Components components = new Components();
     private volatile boolean stopping;
+    private volatile @Nullable Thread closer;
 
     public NodeLifecycle(Node node) {
         this.node = node;
@@ -45,6 +47,15 @@ public final class NodeLifecycle {
             return Phase.DRAINING;
         }
         return join.isOpen() ? Phase.JOINING : Phase.SERVING;
+    }
+
+    public void closedBy(Thread thread) {
+        closer = thread;
+    }
+
+    /// Whether a thread waits in [Node#close], so that the drain must not wait for that thread.
+    public boolean isClosedBy(Thread thread) {
+        return thread.equals(closer);
     }
 
     /// Notes that [Node#close] has drained the node, and now stops its processes.

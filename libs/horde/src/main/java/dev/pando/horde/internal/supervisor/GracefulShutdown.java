@@ -105,10 +105,12 @@ final class GracefulShutdown {
         List<Entry> mine = records.mine();
         hadStates |= mine.stream().anyMatch(Entry::isHandoff);
         mine.forEach(children::hurryRestart);
-        mine.stream()
-                .filter(Entry::mayLeave)
-                .forEach(entry -> moves.want(entry.key(), Optional.empty(), callerTimeout));
-        moves.advance();
+        if (peers.count() > 0) {
+            mine.stream()
+                    .filter(Entry::mayLeave)
+                    .forEach(entry -> moves.want(entry.key(), Optional.empty(), callerTimeout));
+            moves.advance();
+        }
     }
 
     /// Reverts [#begin], and returns the reason if that is not possible now.
@@ -168,7 +170,7 @@ final class GracefulShutdown {
             // After a signal the JVM may end without stopping this server.
             reportLostStates();
         }
-        var drained = new Drained(confirms ? moves.takeReleased() : List.of(), peers.servers());
+        var drained = confirms ? new Drained(moves.takeReleased(), peers.servers()) : new Drained(List.of(), List.of());
         drains.forEach(drain -> Self.send(drain.sender(), drained));
         drains.clear();
     }
@@ -237,7 +239,10 @@ final class GracefulShutdown {
     /// Waits until the processes that have moved have run `terminate` and forwarded their mailboxes, because the node
     /// is about to kill them. Each one refuses this call afterwards.
     private void awaitReleased() {
-        var _ = node.multiCall(moves.takeReleased(), new SupervisorProtocol.CatchUp(), ChildSpec.SHUTDOWN);
+        List<Pid> released = moves.takeReleased();
+        if (!released.isEmpty()) {
+            var _ = node.multiCall(released, new SupervisorProtocol.CatchUp(), ChildSpec.SHUTDOWN);
+        }
     }
 
     /// Replicates the last changes and waits for one peer to confirm them. A child whose record only this node has

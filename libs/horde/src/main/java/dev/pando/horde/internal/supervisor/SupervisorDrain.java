@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Dest;
 import dev.pando.core.Down;
@@ -26,6 +27,7 @@ public final class SupervisorDrain implements NodeDrain.Part {
 
     private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
 
+    private final Cluster cluster;
     private final Node node;
     private final Name server;
     private final ChildDirectory directory;
@@ -36,12 +38,19 @@ public final class SupervisorDrain implements NodeDrain.Part {
     private long chargedNanos;
     private int waits;
 
-    public SupervisorDrain(Node node, Name server, ChildDirectory directory, Duration time) {
-        this.node = node;
+    public SupervisorDrain(Cluster cluster, Name server, ChildDirectory directory, Duration time) {
+        this.cluster = cluster;
+        this.node = cluster.node();
         this.server = server;
         this.directory = directory;
         this.time = time;
         this.timeLeft = time;
+    }
+
+    /// At the end of the JVM, only the drain reports the states that are lost.
+    @Override
+    public boolean needsDrain(boolean isJvmEnding) {
+        return isJvmEnding || !cluster.nodes().isEmpty();
     }
 
     @Override
@@ -116,7 +125,7 @@ public final class SupervisorDrain implements NodeDrain.Part {
 
     @Override
     public Optional<Duration> configuredTime() {
-        return Optional.of(time).filter(given -> !given.equals(DEFAULT_TIME));
+        return time.equals(DEFAULT_TIME) ? Optional.empty() : Optional.of(time);
     }
 
     @Override
