@@ -91,7 +91,7 @@ public final class Join {
     /// Opens a hold for a search for other nodes.
     ///
     /// @param awaited completes "has waited for"
-    public Hold search(String awaited) {
+    public synchronized Hold search(String awaited) {
         Hold search = add(new Hold(awaited, false, 1));
         holds.stream().filter(hold -> hold.isTree).forEach(tree -> tree.searches.decrementAndGet());
         return search;
@@ -135,7 +135,13 @@ public final class Join {
 
     /// Whether the node may yet find other nodes.
     public boolean isDiscovering() {
-        return !holds.isEmpty() && open().stream().anyMatch(Hold::discovers);
+        if (!isOpen()) {
+            return false;
+        }
+        // A search takes the place of its tree's count, and this must see one of the two.
+        synchronized (this) {
+            return holds.stream().anyMatch(Hold::discovers);
+        }
     }
 
     public boolean isTreeStarting() {
