@@ -112,7 +112,8 @@ public final class Namesakes<I> {
 
     /// Whether a server is a current peer.
     public boolean knows(Pid server) {
-        return get(server.node()).filter(one -> one.server().equals(server)).isPresent();
+        Namesake<I> peer = known.get(server.node());
+        return peer != null && peer.server().equals(server);
     }
 
     /// The peer on a node.

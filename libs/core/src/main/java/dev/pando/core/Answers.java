@@ -147,7 +147,12 @@ final class Answers {
     /// when no call is open.
     boolean areOwed() {
         long now = now();
-        return cache.entries().stream().anyMatch(entry -> entry.isOpen() && entry.request.mayComeAgain(now));
+        for (ReplyCache.Entry entry : cache.entries()) {
+            if (entry.isOpen() && entry.request.mayComeAgain(now)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Whether the caller of a request may still be waiting for its answer.
@@ -167,6 +172,9 @@ final class Answers {
     /// answer becomes the failure [#ABANDONED].
     List<Exported.Answered> export() {
         cache.sweep(now());
+        if (cache.entries().isEmpty()) {
+            return List.of();
+        }
         List<ReplyCache.Entry> entries = new ArrayList<>(cache.entries());
         entries.sort(Comparator.comparing(entry -> entry.request.retention() == AnswerRetention.RECENT));
         List<Exported.Answered> answered = new ArrayList<>();

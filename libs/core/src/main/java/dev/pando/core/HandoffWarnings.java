@@ -58,7 +58,7 @@ final class HandoffWarnings {
 
     private void checkRestore(LocalProcess server) {
         Class<?> type = server.behaviour.getClass();
-        if (restoreChecked.contains(type)) {
+        if (restoreChecked.contains(type) || !(server.awaitsSomething() || server.hasRegistrations())) {
             return;
         }
         List<String> lost = setUpBy(server);

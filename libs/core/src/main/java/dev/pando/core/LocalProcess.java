@@ -443,7 +443,8 @@ final class LocalProcess extends ProcessExecution {
 
     /// Fires all links and monitors between this process and the processes of an unreachable node.
     synchronized void lose(NodeName lost, ExitReason reason) {
-        if (ended != null) {
+        if (ended != null
+                || (relations == null && (parent == null || !parent.node().equals(lost)))) {
             return;
         }
         if (relations != null) {
@@ -590,7 +591,11 @@ final class LocalProcess extends ProcessExecution {
 
     /// Cancels the timers that the process has set for itself. Timers set by other processes still fire.
     void cancelOwnTimers() {
-        pendingTimers().stream().filter(ProcessTimer::isOwn).forEach(ProcessTimer::cancel);
+        for (ProcessTimer timer : pendingTimers()) {
+            if (timer.isOwn()) {
+                timer.cancel();
+            }
+        }
     }
 
     /// See [CoreAccess#unreceivedMessages].

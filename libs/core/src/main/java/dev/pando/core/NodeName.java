@@ -1,5 +1,7 @@
 package dev.pando.core;
 
+import org.jspecify.annotations.Nullable;
+
 /// The name of a node, `name@host`. It identifies the node, and is not its network address.
 ///
 /// @param name letters, digits, `_`, `-` and `.`; 1 to 64 characters
@@ -26,6 +28,17 @@ public record NodeName(String name, String host) implements Comparable<NodeName>
     public int compareTo(NodeName other) {
         int byName = name.compareTo(other.name);
         return byName != 0 ? byName : host.compareTo(other.host);
+    }
+
+    // The generated method is slow until it is fully compiled, which a deploy does not wait for.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeName that && name.equals(that.name) && host.equals(that.host);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * name.hashCode() + host.hashCode();
     }
 
     @Override

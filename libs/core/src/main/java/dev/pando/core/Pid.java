@@ -2,6 +2,8 @@ package dev.pando.core;
 
 import static java.util.Objects.requireNonNull;
 
+import org.jspecify.annotations.Nullable;
+
 /// The identity of one process on one incarnation of one node. Pids are never reused, so a pid addresses no
 /// process once its process or node has ended.
 public record Pid(NodeName node, long incarnation, long serial) implements Address, Comparable<Pid> {
@@ -45,6 +47,15 @@ public record Pid(NodeName node, long incarnation, long serial) implements Addre
         }
         int byIncarnation = Long.compare(incarnation, other.incarnation);
         return byIncarnation != 0 ? byIncarnation : Long.compare(serial, other.serial);
+    }
+
+    // The generated method is slow until it is fully compiled, which a deploy does not wait for.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Pid that
+                && serial == that.serial
+                && incarnation == that.incarnation
+                && node.equals(that.node);
     }
 
     @Override

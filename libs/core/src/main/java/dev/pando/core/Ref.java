@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import org.jspecify.annotations.Nullable;
 
 /// A reference that is unique among all nodes: the identity of a monitor or a call.
 public record Ref(NodeName node, long incarnation, long serial) {
@@ -39,6 +40,15 @@ public record Ref(NodeName node, long incarnation, long serial) {
     @Override
     public int hashCode() {
         return Long.hashCode(serial * 0x9E37_79B9_7F4A_7C15L);
+    }
+
+    // The generated method is slow until it is fully compiled, which a deploy does not wait for.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Ref that
+                && serial == that.serial
+                && incarnation == that.incarnation
+                && node.equals(that.node);
     }
 
     @Override

@@ -24,6 +24,13 @@ final class StateTransfer<S> {
     /// Beyond this size, older answers move without their values, because they cost a drain memory and time.
     private static final int ANSWER_BYTES_MAX = 16 << 20;
 
+    private static final ClassValue<Class<?>> EXPORTED_TYPES = new ClassValue<>() {
+        @Override
+        protected Class<?> computeValue(Class<?> type) {
+            return TypeArguments.classOf(type, Handoff.class, 1).orElse(Object.class);
+        }
+    };
+
     private final LocalProcess self;
     private final Handoff<S, Object> handoff;
     final BroadcastFilter broadcasts;
@@ -93,9 +100,13 @@ final class StateTransfer<S> {
     }
 
     private List<PackedState.Answer> packAnswers(Answers answers) {
+        List<Exported.Answered> kept = answers.export();
+        if (kept.isEmpty()) {
+            return List.of();
+        }
         List<PackedState.Answer> packed = new ArrayList<>();
         long bytes = 0;
-        for (Exported.Answered one : answers.export().reversed()) {
+        for (Exported.Answered one : kept.reversed()) {
             boolean keepsValue = bytes < ANSWER_BYTES_MAX || answers.isAwaited(one.request());
             packed.add(keepsValue ? PackedState.Answer.of(self.node, one) : PackedState.Answer.dropped(one.request()));
             bytes += packed.getLast().value().length;
@@ -132,8 +143,7 @@ final class StateTransfer<S> {
 
     /// [Handoff.AsIs] would pass a state of another type on to the handler.
     private Object checked(Object state) {
-        Class<?> expected =
-                TypeArguments.classOf(handoff.getClass(), Handoff.class, 1).orElse(Object.class);
+        Class<?> expected = EXPORTED_TYPES.get(handoff.getClass());
         if (!expected.isInstance(state)) {
             throw new WireException(self.kind() + " needs a " + expected.getName() + " as its state, and got "
                     + (state instanceof WireAccess.Unreadable

@@ -108,7 +108,7 @@ final class Suspension<S> {
     void exitIfMoved() {
         Pid successor = transfer.successor;
         if (successor != null) {
-            throw new ExitException(new ExitReason.Moved(successor));
+            throw ExitException.told(new ExitReason.Moved(successor));
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.pando.core;
 
 import java.util.HexFormat;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Identifies a *claim*: one registration of a key by a process. Tokens are totally ordered, and later claims have
 /// higher tokens. That also holds across a restart of the whole cluster, unless wall clocks step back behind the
@@ -40,6 +42,20 @@ public record Token(long stamp, NodeName node, long incarnation) implements Comp
         }
         int byNode = node.compareTo(other.node);
         return byNode != 0 ? byNode : Long.compare(incarnation, other.incarnation);
+    }
+
+    // The generated method is slow until it is fully compiled, which a deploy does not wait for.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Token that
+                && stamp == that.stamp
+                && incarnation == that.incarnation
+                && Objects.equals(node, that.node);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * Long.hashCode(stamp) + Objects.hashCode(node)) + Long.hashCode(incarnation);
     }
 
     /// The token as text. Texts sort like their tokens only if the tokens come from one node and their timestamps

@@ -3,6 +3,7 @@ package dev.pando.core.internal;
 import dev.pando.core.Lease;
 import dev.pando.core.Token;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,10 +68,13 @@ public final class Holdings {
 
     /// The keys that have a token, in the order of their claims.
     public List<Object> keys() {
-        return all.entrySet().stream()
-                .filter(one -> one.getValue().token() != null)
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Object> keys = new ArrayList<>(all.size());
+        for (Map.Entry<Object, Holding> one : all.entrySet()) {
+            if (one.getValue().token() != null) {
+                keys.add(one.getKey());
+            }
+        }
+        return Collections.unmodifiableList(keys);
     }
 
     /// The actions that free the names and keys when the process ends.

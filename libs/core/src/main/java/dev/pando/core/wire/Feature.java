@@ -129,7 +129,12 @@ public enum Feature {
     /// states, and report failed restores.
     ///
     /// @since 0.7
-    COMPLETE_MOVES;
+    COMPLETE_MOVES,
+
+    /// The node's distributed supervisors read starts, moves and updates in batches.
+    ///
+    /// @since 0.7
+    WORKER_BATCHES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

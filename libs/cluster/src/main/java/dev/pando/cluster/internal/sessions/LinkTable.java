@@ -37,6 +37,9 @@ final class LinkTable {
     private final Set<Pid> subscribers = new LinkedHashSet<>();
     private List<Engine.Member> view = List.of();
 
+    /// The nodes of [#up], which each start of a worker reads.
+    private volatile List<NodeName> nodes = List.of();
+
     /// A link that has a session.
     record Up(NodeName node, long incarnation, PeerLink link) {
 
@@ -133,6 +136,7 @@ final class LinkTable {
     }
 
     private SessionChange change() {
+        nodes = up.values().stream().map(Up::node).toList();
         purgeSubscribers();
         return new SessionChange(List.copyOf(subscribers), up.size() + 1);
     }
@@ -155,7 +159,7 @@ final class LinkTable {
     }
 
     List<NodeName> nodes() {
-        return sessions().stream().map(Up::node).toList();
+        return nodes;
     }
 
     // ---- subscribers

@@ -91,7 +91,9 @@ public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subs
     }
 
     public List<Exported.Answered> unpackAnswers(Node node) {
-        return answers.stream().map(answer -> answer.unpack(node)).toList();
+        return answers.isEmpty()
+                ? List.of()
+                : answers.stream().map(answer -> answer.unpack(node)).toList();
     }
 
     /// The form of release 0.5.

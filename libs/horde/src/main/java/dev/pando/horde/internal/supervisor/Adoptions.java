@@ -7,12 +7,12 @@ import dev.pando.core.Handoff;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
-import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +77,7 @@ final class Adoptions {
         // would beat the new claim of this node.
         boolean contested = replica.hasRivalThatBeats(key, claim);
         ChildSpec spec = specs.successor(theirs.spec(), Owner.of(theirs));
-        boolean isDrained = adopt.cause().filter(Arrival.Cause.DRAINED::equals).isPresent();
+        boolean isDrained = adopt.cause().orElse(null) == Arrival.Cause.DRAINED;
         boolean isRetry = Adoption.of(adopt).hasState() && restores.retries(theirs);
         if (!handedOver || contested || !hasQuorum || !placer.mayRunHere(spec, isDrained || isRetry)) {
             refuse(adopt, "does not accept it");
@@ -128,9 +128,10 @@ final class Adoptions {
     /// Notifies the former owner that the child does not run here after all.
     ///
     /// @param tried whether it was started and failed
-    static void refuse(Adoption adoption, ExitReason reason, boolean tried) {
+    void refuse(Adoption adoption, ExitReason reason, boolean tried) {
         Entry theirs = adoption.former();
         Refusal.send(
+                peers.outbox(),
                 adoption.from(),
                 reason,
                 why -> new SupervisorProtocol.NotAdopted(
@@ -143,10 +144,11 @@ final class Adoptions {
             if (adoption.hasState()) {
                 restores.succeeded(adoption.former());
             }
-            Self.cast(
-                    adoption.from(),
-                    new SupervisorProtocol.Adopted(
-                            running, adoption.former().claim().token()));
+            peers.outbox()
+                    .send(
+                            adoption.from(),
+                            new SupervisorProtocol.Adopted(
+                                    running, adoption.former().claim().token()));
         });
     }
 
@@ -171,9 +173,15 @@ final class Adoptions {
 
     /// Forgets the former owners whose tombstones are older than a timestamp, and so have reached all nodes.
     void forgetFormerOwners(long before) {
-        former.values()
-                .removeIf(theirs -> replica.tombstonesOf(theirs.key()).stream()
-                        .anyMatch(tombstone -> tombstone.at().stamp() < before && tombstone.covers(theirs.claim())));
+        for (Iterator<Entry> oldestFirst = former.values().iterator(); oldestFirst.hasNext(); ) {
+            Entry theirs = oldestFirst.next();
+            if (theirs.version() >= before) {
+                return;
+            }
+            if (replica.hasEndedBefore(theirs.key(), theirs.claim(), before)) {
+                oldestFirst.remove();
+            }
+        }
     }
 
     /// Whether a record from the former owner predates its hand-over of the child to this node.
@@ -182,9 +190,10 @@ final class Adoptions {
     /// win and stop the child here. If the child really resumes on the former owner, that record has a later
     /// version.
     boolean isOutdated(Entry told) {
-        return Optional.ofNullable(former.get(told.key()))
-                .filter(theirs -> theirs.claim().equals(told.claim()) && told.version() <= theirs.version())
-                .isPresent();
+        Entry theirs = former.get(told.key());
+        return theirs != null
+                && told.version() <= theirs.version()
+                && theirs.claim().equals(told.claim());
     }
 
     /// Whether other nodes may still believe that the former owner holds a child. They would then refuse to adopt
@@ -193,13 +202,13 @@ final class Adoptions {
     /// Once the former owner has given the child up, this node tells the others so, before any later message. The
     /// former owner's own update may reach the others too late.
     boolean isHeldByFormer(Payload key) {
-        Optional<Entry> theirs = Optional.ofNullable(former.get(key));
-        if (theirs.filter(one -> replica.isOver(key, one.claim())).isPresent()) {
+        Entry theirs = former.get(key);
+        if (theirs != null && replica.isOver(key, theirs.claim())) {
             former.remove(key);
             replica.tombstonesOf(key).forEach(peers::removed);
             peers.changed(key);
             return false;
         }
-        return theirs.filter(peers::hasOwnerOf).isPresent();
+        return theirs != null && peers.hasOwnerOf(theirs);
     }
 }

@@ -11,9 +11,12 @@ import dev.pando.core.wire.Codec;
 import dev.pando.horde.DistributedSupervisor;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -79,10 +82,11 @@ final class Builds {
     }
 
     /// Whether the own build has changed since the last call.
+    @SuppressWarnings("ReferenceEquality") // saves a comparison after each message
     boolean takeChange() {
         WorkerBuild before = announced;
         announced = own();
-        return !announced.equals(before);
+        return announced != before && !announced.equals(before);
     }
 
     void halt(boolean halted) {
@@ -132,6 +136,28 @@ final class Builds {
         boolean isOwn =
                 owner.incarnation() == node.incarnation() && owner.node().equals(node.name());
         return isOwn ? announcement() : Optional.ofNullable(byOwner.get(owner));
+    }
+
+    /// Whether all known builds have the same types, and none is halted. That is so except in some deploys.
+    boolean areAlike() {
+        WorkerBuild mine = own();
+        for (WorkerBuild other : byOwner.values()) {
+            if (other.halted() || !other.readsLike(mine)) {
+                return false;
+            }
+        }
+        return !mine.halted();
+    }
+
+    /// The other nodes whose builds read like any of these.
+    Set<Owner> ownersWith(List<WorkerBuild> wanted) {
+        Set<Owner> owners = new HashSet<>();
+        byOwner.forEach((owner, build) -> {
+            if (wanted.stream().anyMatch(build::readsLike)) {
+                owners.add(owner);
+            }
+        });
+        return owners;
     }
 
     // ---- comparisons

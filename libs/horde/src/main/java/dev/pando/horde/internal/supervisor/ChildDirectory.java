@@ -1,6 +1,7 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.Listeners;
+import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.internal.lifecycle.Join;
@@ -155,6 +156,16 @@ public final class ChildDirectory {
 
     public List<Child> children() {
         return entries.values().stream().map(Entry::child).toList();
+    }
+
+    int countProcessesOn(Node node) {
+        int count = 0;
+        for (Entry entry : entries.values()) {
+            if (entry.pid().isPresent() && node.isHere(entry.pid().get())) {
+                count++;
+            }
+        }
+        return count;
     }
 
     public int size() {

@@ -35,6 +35,9 @@ public record ConsistentHash() implements Placement {
 
     /// The candidate with the highest hash of node, id and random draw.
     static Optional<NodeName> heaviest(String id, long draw, List<Candidate> candidates) {
+        if (candidates.size() == 1) {
+            return Optional.of(candidates.getFirst().node());
+        }
         long key = fnv1a(id) ^ mix(draw);
         Weighed best = null;
         for (Candidate candidate : candidates) {

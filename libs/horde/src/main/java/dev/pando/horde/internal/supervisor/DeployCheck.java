@@ -10,8 +10,9 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.SupervisorOptions;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,8 +59,8 @@ final class DeployCheck {
     private final Specs specs;
     private final Placer placer;
     private final FailedRestores restores;
-    /// The children for which the supervisor's function has made a spec, until the node is in service.
-    private final Set<String> tried = new HashSet<>();
+    /// The peers' children for which the supervisor's function has failed, until the node is in service.
+    private final Set<Payload> failed = new LinkedHashSet<>();
 
     DeployCheck(
             Node node,
@@ -136,24 +137,38 @@ final class DeployCheck {
         readiness.update(halt, warning, isMember);
     }
 
-    /// A peer's child for which the function of a new node fails. That does not show in the types.
-    private Optional<Entry> withoutSpec() {
-        if (readiness.isInService() || !builds.own().makesSpecs()) {
-            tried.clear();
-            return Optional.empty();
-        }
-        tried.removeIf(id -> replica.get(new Payload(id)).isEmpty());
-        for (Entry entry : replica.entries()) {
-            boolean isUntried = entry.serves()
-                    && !tried.contains(entry.id())
-                    && builds.knows(builds.own(), Specs.kindOf(entry.spec()))
-                    && builds.of(Owner.of(entry)).isPresent();
-            if (isUntried) {
-                if (!Specs.isReadable(specs.own(entry.spec())) && placer.mayRunHere(entry.spec(), true)) {
-                    return Optional.of(entry);
-                }
-                tried.add(entry.id());
+    /// Tries the supervisor's function on a new node, once a peer's child runs. Its failure does not show in the
+    /// types.
+    void heard(Replica.Change change) {
+        if (!readiness.isInService()
+                && builds.own().makesSpecs()
+                && change.before().filter(Entry::serves).isEmpty()) {
+            Entry entry = change.after().orElseThrow();
+            if (entry.serves() && hasNoSpec(entry)) {
+                failed.add(entry.key());
             }
+        }
+    }
+
+    private boolean hasNoSpec(Entry entry) {
+        return builds.knows(builds.own(), Specs.kindOf(entry.spec())) && !Specs.isReadable(specs.own(entry.spec()));
+    }
+
+    /// A peer's child for which the function still fails.
+    private Optional<Entry> withoutSpec() {
+        if (readiness.isInService()) {
+            failed.clear();
+        }
+        for (Iterator<Payload> keys = failed.iterator(); keys.hasNext(); ) {
+            Optional<Entry> found = replica.get(keys.next())
+                    .filter(entry -> entry.serves()
+                            && builds.of(Owner.of(entry)).isPresent()
+                            && hasNoSpec(entry)
+                            && placer.mayRunHere(entry.spec(), true));
+            if (found.isPresent()) {
+                return found;
+            }
+            keys.remove();
         }
         return Optional.empty();
     }
@@ -169,14 +184,14 @@ final class DeployCheck {
             return List.of();
         }
         Map<Sample, Entry> samples = new LinkedHashMap<>();
+        Set<Owner> owners = builds.ownersWith(others);
         for (Entry entry : replica.entries()) {
-            var sample = new Sample(Owner.of(entry), Specs.kindOf(entry.spec()), Specs.isReadable(entry.spec()));
-            if (!samples.containsKey(sample)
-                    && builds.of(sample.owner())
-                            .filter(build -> others.stream().anyMatch(build::readsLike))
-                            .isPresent()
-                    && placer.mayRunHere(entry.spec(), true)) {
-                samples.put(sample, entry);
+            Owner owner = Owner.of(entry);
+            if (owners.contains(owner)) {
+                var sample = new Sample(owner, Specs.kindOf(entry.spec()), Specs.isReadable(entry.spec()));
+                if (!samples.containsKey(sample) && placer.mayRunHere(entry.spec(), true)) {
+                    samples.put(sample, entry);
+                }
             }
         }
         return samples.values();

@@ -44,8 +44,11 @@ record Entry(
         return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver, stateOrigin);
     }
 
+    @SuppressWarnings("ReferenceEquality") // only saves a copy
     Entry with(ChildSpec other) {
-        return new Entry(key, claim, version, other, state, pid, crashed, handedOver, stateOrigin);
+        return other == spec
+                ? this
+                : new Entry(key, claim, version, other, state, pid, crashed, handedOver, stateOrigin);
     }
 
     Entry withStateOrigin(Token origin) {

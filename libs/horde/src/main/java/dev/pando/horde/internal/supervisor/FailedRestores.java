@@ -3,7 +3,6 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
-import dev.pando.core.Self;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -106,8 +105,10 @@ final class FailedRestores {
     void warn(Pid server) {
         byKind.forEach((kind, failures) -> {
             if (failures.isBroken() && node.understands(server.node(), Feature.COMPLETE_MOVES)) {
-                Self.cast(
-                        server, new SupervisorProtocol.BrokenKind(kind, List.copyOf(failures.restorers), node.name()));
+                peers.outbox()
+                        .send(
+                                server,
+                                new SupervisorProtocol.BrokenKind(kind, List.copyOf(failures.restorers), node.name()));
             }
         });
     }
@@ -159,7 +160,8 @@ final class FailedRestores {
     private void askFor(Entry theirs) {
         peers.on(theirs.claim().owner())
                 .filter(server -> node.understands(server.node(), Feature.COMPLETE_MOVES))
-                .ifPresent(server -> Self.cast(server, new SupervisorProtocol.RetryRestore(theirs.id(), node.name())));
+                .ifPresent(server ->
+                        peers.outbox().send(server, new SupervisorProtocol.RetryRestore(theirs.id(), node.name())));
     }
 
     List<DeployCheck.Finding> findings() {

@@ -134,7 +134,13 @@ final class Failover {
     /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children
     /// to their assigned nodes, which may not have their records.
     void claimOrphans() {
-        List<Payload> orphans = replica.orphans().stream().map(Entry::key).toList();
+        if (!hasQuorum()) {
+            return;
+        }
+        List<Payload> orphans = replica.orphans().stream()
+                .filter(orphan -> !isKept(orphan))
+                .map(Entry::key)
+                .toList();
         toOffer.addAll(orphans);
         claim(orphans);
     }

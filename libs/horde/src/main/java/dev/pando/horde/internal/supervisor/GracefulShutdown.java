@@ -154,6 +154,7 @@ final class GracefulShutdown {
                                     && entry.isHandoff()
                                     && expectsQuorum.getAsBoolean()))) {
                 peers.flush();
+                peers.outbox().finish();
                 if (left.isEmpty() || !waiting.isEmpty() || drains.stream().anyMatch(NodeDrains::isFinal)) {
                     logLeft(left);
                 }
@@ -249,6 +250,7 @@ final class GracefulShutdown {
     /// would be lost with it.
     private void confirmRecords() {
         peers.flush();
+        peers.outbox().finish();
         long deadline = node.host().clock().nanos() + CONFIRM_TIMEOUT.toNanos();
         Optional<ExitReason> silent = Optional.empty();
         for (Pid server : peers.servers()) {

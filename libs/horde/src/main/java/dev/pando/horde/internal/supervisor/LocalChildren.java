@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
@@ -12,6 +13,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Restart;
 import dev.pando.core.Self;
+import dev.pando.core.Signal;
 import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
@@ -126,7 +128,8 @@ final class LocalChildren {
     }
 
     private Local local(Payload key) {
-        return locals.computeIfAbsent(key, _ -> new Local(options));
+        Local known = locals.get(key);
+        return known != null ? known : locals.computeIfAbsent(key, _ -> new Local(options));
     }
 
     private @Nullable Local forget(Payload key) {
@@ -205,7 +208,7 @@ final class LocalChildren {
         Entry claimed = records.get(key).orElseThrow();
         Token claim = claimed.claim().token();
         records.whenKnown(claimed, requester, () -> reveal(key, claim));
-        launch(key);
+        launch(claimed);
     }
 
     /// Starts a child that another node has handed over.
@@ -216,7 +219,7 @@ final class LocalChildren {
         local.merged = adopt.merged();
         adopt.former().pid().ifPresent(pid -> names.movedFrom(adopt.former().id(), pid));
         local.inheritance = adopt.inheritance();
-        launch(key);
+        launch(records.get(key).orElseThrow());
     }
 
     /// Sets the state with which a child starts next.
@@ -230,11 +233,10 @@ final class LocalChildren {
 
     /// What the next node of a child that does not run must know about its state.
     Optional<Inheritance> bequest(Entry entry) {
-        return inheritance(entry.key())
-                .or(() -> local(entry.key())
-                        .loss
-                        .filter(_ -> entry.isHandoff())
-                        .map(why -> new Inheritance.Lost(ExitReason.Other.of(why))));
+        Local local = local(entry.key());
+        return local.inheritance.isPresent() || !entry.isHandoff()
+                ? local.inheritance
+                : local.loss.map(why -> new Inheritance.Lost(ExitReason.Other.of(why)));
     }
 
     boolean hasInheritedState(Payload key) {
@@ -246,8 +248,14 @@ final class LocalChildren {
         Entry entry = known.with(specs.own(known.spec()));
         if (entry.spec().behaviour() instanceof WireAccess.Unreadable unreadable) {
             notStarted(known, ExitReason.Other.of(unreadable.why()));
-            return;
+        } else {
+            launch(entry);
         }
+    }
+
+    /// @param entry has the spec that this node has just made
+    private void launch(Entry entry) {
+        Payload key = entry.key();
         try {
             Local local = local(key);
             local.earlyRetry = null;
@@ -413,7 +421,7 @@ final class LocalChildren {
                 // Replicate now: the requesting nodes must learn that the child has ended before they ask for a
                 // new one.
                 records.flush();
-                local.requesters.forEach(server -> Self.cast(server, new SupervisorProtocol.AskAgain(entry.id())));
+                local.requesters.forEach(server -> pending.askAgain(server, entry.id()));
             }
         }
     }
@@ -684,7 +692,7 @@ final class LocalChildren {
         // The node that handed the child over still has its state.
         adoptions
                 .take(mine.key())
-                .ifPresent(adoption -> Adoptions.refuse(
+                .ifPresent(adoption -> adoptions.refuse(
                         adoption, ExitReason.Other.of(node.name() + " has learned of another copy"), false));
         if (mine.state() == ChildState.PENDING) {
             countIfStateLost(mine);
@@ -749,12 +757,16 @@ final class LocalChildren {
         long deadline = now() + Math.min(longest.toNanos(), Node.FOREVER.toNanos());
         while (!stopping.isEmpty()) {
             Duration left = Duration.ofNanos(Math.max(0, deadline - now()));
-            Optional<Down> down = Self.receive(Down.class, one -> stopping.containsKey(one.ref()), left);
-            if (down.isEmpty()) {
+            // It drops the other signals and casts, or each receive would scan them again.
+            Optional<Object> next =
+                    Self.receive(Object.class, one -> one instanceof Signal || one instanceof Cast, left);
+            if (next.isEmpty() || (left.isZero() && !(next.get() instanceof Down))) {
                 stopping.values().forEach(pid -> Self.exit(pid, ExitReason.killed()));
                 return;
             }
-            stopping.remove(down.get().ref());
+            if (next.get() instanceof Down down) {
+                stopping.remove(down.ref());
+            }
         }
     }
 }

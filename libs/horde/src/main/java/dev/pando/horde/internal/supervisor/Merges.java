@@ -261,7 +261,7 @@ final class Merges {
                     } else if (!merge(known.get(), state, receipt)) {
                         return;
                     }
-                    Self.cast(receipt.from(), new Merged(merge.id(), receipt.state()));
+                    peers.outbox().send(receipt.from(), new Merged(merge.id(), receipt.state()));
                 });
     }
 

@@ -31,6 +31,9 @@ final class MoveFlow {
 
     private static final int WINDOW_MAX = 512;
 
+    /// A window holds at least one of so many moves of a backlog. A long drain needs full batches to end in time.
+    private static final int BACKLOG_SHARES = 64;
+
     /// Above the time for which a target batches its claims, see [RecordStore].
     private static final Duration QUEUE_DELAY_MAX = Duration.ofMillis(50);
 
@@ -75,6 +78,7 @@ final class MoveFlow {
     private OptionalLong recentBytes = OptionalLong.empty();
     private long backlogSinceNanos;
     private long begun;
+    private long backlog;
 
     /// @param isDistant whether a target starts with the largest window, which would take it a second to reach
     MoveFlow(boolean hasWorkers, long budgetBytes, Predicate<Pid> isDistant) {
@@ -92,6 +96,7 @@ final class MoveFlow {
     void backlogBegins(long nowNanos) {
         backlogSinceNanos = nowNanos;
         begun = 0;
+        backlog = 0;
     }
 
     boolean hasBudget() {
@@ -100,7 +105,7 @@ final class MoveFlow {
 
     /// Half the window must be free, because a batch shares its timers.
     boolean admitsBatch(Pid target) {
-        return !hasWorkers || lane(target).inWindow <= lane(target).window / 2;
+        return !hasWorkers || lane(target).inWindow <= window(lane(target)) / 2;
     }
 
     /// @param waiting the moves that have not begun, including this one
@@ -110,16 +115,24 @@ final class MoveFlow {
             return shares.size() < CONCURRENT_SHARDS || (begun < due && shares.size() < WINDOW_MAX);
         }
         Lane lane = lane(target);
-        return lane.inWindow < lane.window && lane.bytes < budgetBytes / 2 && (hasBudget() || lane.bytes == 0);
+        return lane.inWindow < window(lane) && lane.bytes < budgetBytes / 2 && (hasBudget() || lane.bytes == 0);
+    }
+
+    private long window(Lane lane) {
+        return Math.clamp(backlog / BACKLOG_SHARES, lane.window, WINDOW_MAX);
     }
 
     private Lane lane(Pid target) {
-        return lanes.computeIfAbsent(target, _ -> new Lane(isDistant.test(target) ? WINDOW_MAX : WINDOW_MIN));
+        Lane known = lanes.get(target);
+        return known != null
+                ? known
+                : lanes.computeIfAbsent(target, _ -> new Lane(isDistant.test(target) ? WINDOW_MAX : WINDOW_MIN));
     }
 
     /// Notes that a child is asked to export its state, or to stop.
     void begun(Ref move, Pid target, boolean hasState, int waiting) {
         begun++;
+        backlog = Math.max(backlog, waiting);
         long guess = budgetBytes / 2 / Math.max(FIRST_SAMPLE, (begun + waiting) / FIRST_SAMPLE);
         long estimate = hasState ? recentBytes.orElse(guess) : 0;
         put(

@@ -1,7 +1,5 @@
 package dev.pando.horde.internal.supervisor;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.pando.core.BackOff;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
@@ -25,6 +23,7 @@ import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.MoveQueue.Wish;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,7 +35,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -69,6 +67,9 @@ final class Moves {
 
     /// Beyond this backlog, other nodes learn only of the end of each move, and not of its beginning.
     private static final int ANNOUNCED_BACKLOG_MAX = 256;
+
+    /// A larger state gains nothing from a batch.
+    private static final int BATCHED_STATE_BYTES_MAX = 4_096;
 
     /// Timer: see [MoveFlow#skipIfBusy] and [MoveFlow#expire]. The moves of a batch share their timers, which would
     /// otherwise outnumber their messages.
@@ -126,38 +127,19 @@ final class Moves {
     private final Duration timeout;
     private final GroupedLog eventLog;
     private final Map<Payload, Move> open = new LinkedHashMap<>();
-    /// The queued moves whose targets are not chosen yet.
-    private final Slices queue;
-    /// The other queued moves, by their targets.
-    private final SequencedMap<Pid, Deque<Payload>> lanes = new LinkedHashMap<>();
+    private final MoveQueue queue;
 
-    private final Map<Payload, Wish> queued = new LinkedHashMap<>();
-    /// Moves that must wait because the child has only just arrived here, see [Context#isHeldByFormer].
-    private final Set<Payload> early = new LinkedHashSet<>();
-    private final Map<Payload, List<Runnable>> afterwards = new LinkedHashMap<>();
     /// Knows a move by the id of its suspension.
     private final MoveFlow flow;
     private final MoveWaits waits;
     private final StateMessages states;
+    private final Outbox outbox;
     /// The moves whose wait is over, and that need their reservations again.
     private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
     private final List<Pid> released = new ArrayList<>();
 
     private long steps;
-
-    /// @param ifBusy present if the move gives up no reply; runs instead
-    private record Wish(Optional<NodeName> to, MoveWaits.Deadlines deadlines, Optional<Runnable> ifBusy) {
-
-        boolean isOptional() {
-            return ifBusy.isPresent();
-        }
-
-        /// The first target stays, and the caller with the least time decides the waits.
-        Wish and(Wish later) {
-            return isOptional() ? later : new Wish(to, deadlines.earliest(later.deadlines), ifBusy);
-        }
-    }
 
     private enum Phase {
         /// The child is asked for its state, and then handles no more messages.
@@ -215,14 +197,16 @@ final class Moves {
             MoveFlow flow,
             MoveWaits waits,
             StateMessages states,
+            Outbox outbox,
             Duration timeout,
             GroupedLog eventLog) {
         this.node = node;
         this.context = context;
         this.flow = flow;
-        this.queue = new Slices(node.host().clock(), this::enterLane, this::advance);
+        this.queue = new MoveQueue(node.host().clock(), context, this::advance);
         this.waits = waits;
         this.states = states;
+        this.outbox = outbox;
         this.timeout = timeout;
         this.eventLog = eventLog;
     }
@@ -248,19 +232,17 @@ final class Moves {
         if (isIdle()) {
             flow.resetWindows();
         }
-        if (queued.isEmpty()) {
+        if (queue.isEmpty()) {
             flow.backlogBegins(now());
         }
         Move move = open.get(key);
-        Wish known = move == null ? queued.get(key) : move.wish;
+        Wish known = move == null ? queue.wish(key) : move.wish;
         if (known != null && added.isOptional()) {
             return;
         }
         Wish wish = known == null ? added : known.and(added);
         if (move == null) {
-            if (queued.put(key, wish) == null) {
-                queue.add(key);
-            }
+            queue.put(key, wish);
         } else if (move.phase == Phase.SUSPENDING) {
             move.wish = wish;
             wish.to().flatMap(context::server).ifPresent(target -> move.target = target);
@@ -287,11 +269,11 @@ final class Moves {
             hurry(exportsDue.remove()).ifPresent(hurried::add);
         }
         startFlowTimers(hurried);
-        queue.run();
+
         List<Move> batch = new ArrayList<>();
-        for (Pid target : List.copyOf(lanes.keySet())) {
+        for (Pid target : queue.placeNext()) {
             if (flow.admitsBatch(target)) {
-                beginBatch(target, batch);
+                queue.take(target, this::admits, next -> batch.add(begin(next.child(), next.wish(), next.target())));
             }
         }
         if (!batch.isEmpty()) {
@@ -299,54 +281,9 @@ final class Moves {
         }
     }
 
-    private void enterLane(Payload key) {
-        nextTarget(key).ifPresent(target -> enterLane(key, target));
-    }
-
-    private void enterLane(Payload key, Pid target) {
-        lanes.computeIfAbsent(target, _ -> new ArrayDeque<>()).add(key);
-    }
-
-    private void beginBatch(Pid target, List<Move> batch) {
-        while (lanes.containsKey(target) && admits(target)) {
-            // The lane goes to the end, so that the targets take turns at a shared limit.
-            Deque<Payload> lane = requireNonNull(lanes.remove(target));
-            Payload key = lane.remove();
-            if (!lane.isEmpty()) {
-                lanes.put(target, lane);
-            }
-            // The members or their loads may have changed while the move waited.
-            nextTarget(key).ifPresent(chosen -> {
-                if (chosen.equals(target) || admits(chosen)) {
-                    batch.add(begin(context.mine(key).orElseThrow(), requireNonNull(queued.remove(key)), chosen));
-                } else {
-                    enterLane(key, chosen);
-                }
-            });
-        }
-    }
-
     private boolean admits(Pid target) {
         return (context.isLeaving() || open.size() < OPEN_WITHOUT_DRAIN_MAX)
-                && flow.admits(target, queued.size(), now());
-    }
-
-    /// The target of a queued move. If it has none, the move is over, or waits for the child's former owner.
-    private Optional<Pid> nextTarget(Payload key) {
-        Optional<Entry> entry = context.mine(key);
-        if (entry.filter(context::isHeldByFormer).isPresent()) {
-            early.add(key);
-            return Optional.empty();
-        }
-        Optional<NodeName> to = requireNonNull(queued.get(key)).to();
-        Optional<Pid> target = entry.filter(child -> isMovable(child.state()))
-                .flatMap(child -> to.flatMap(context::server)
-                        .or(() -> to.isEmpty() || context.isLeaving() ? another(child, Set.of()) : Optional.empty()));
-        if (target.isEmpty()) {
-            queued.remove(key);
-            over(key);
-        }
-        return target;
+                && flow.admits(target, queue.size(), now());
     }
 
     private long now() {
@@ -398,8 +335,7 @@ final class Moves {
 
     /// Begins the moves that had to wait for a former owner or a target. Called after each update from a peer.
     void advanceAfterUpdate() {
-        early.forEach(queue::add);
-        early.clear();
+        queue.retryEarly();
         advance();
     }
 
@@ -408,7 +344,7 @@ final class Moves {
     }
 
     boolean isIdle() {
-        return open.isEmpty() && queued.isEmpty();
+        return open.isEmpty() && queue.isEmpty();
     }
 
     boolean isOpen(Payload key) {
@@ -417,8 +353,8 @@ final class Moves {
 
     /// Runs an action once a child is no longer moving.
     void afterwards(Payload key, Runnable what) {
-        if (open.containsKey(key) || queued.containsKey(key)) {
-            afterwards.computeIfAbsent(key, _ -> new ArrayList<>()).add(what);
+        if (open.containsKey(key) || queue.wish(key) != null) {
+            queue.afterwards(key, what);
         } else {
             what.run();
         }
@@ -431,9 +367,9 @@ final class Moves {
         Move move = new Move(entry, target, wish, now(), node.newRef(), phase);
         move.inheritance = context.inheritance(entry);
         open.put(entry.key(), move);
-        flow.begun(move.suspension, move.target, stateful, queued.size());
+        flow.begun(move.suspension, move.target, stateful, queue.size());
         Entry leaving = context.handingOver(
-                entry, stateful ? entry.pid() : Optional.empty(), !stateful || queued.size() < ANNOUNCED_BACKLOG_MAX);
+                entry, stateful ? entry.pid() : Optional.empty(), !stateful || queue.size() < ANNOUNCED_BACKLOG_MAX);
         enter(move, phase);
         switch (phase) {
             case SUSPENDING -> suspend(move);
@@ -470,11 +406,6 @@ final class Moves {
     private static void stop(ChildSpec spec, Pid pid) {
         Self.exit(pid, StopReasons.MOVE);
         Self.sendAfter(spec.shutdown(), new SupervisorProtocol.Overdue(pid));
-    }
-
-    /// Whether a child can move: it is running, or waits for a restart.
-    private static boolean isMovable(ChildState state) {
-        return state == ChildState.RUNNING || state == ChildState.PENDING;
     }
 
     private void suspend(Move move) {
@@ -605,15 +536,9 @@ final class Moves {
         return reason instanceof ExitReason.Normal && !spec.restart().after(reason);
     }
 
-    /// Runs the actions that waited for a move, and begins the next moves. If the child is queued again, its move
-    /// is not over.
+    /// Runs the actions that waited for a move, and begins the next moves.
     void done(Payload key) {
-        if (!queued.containsKey(key)) {
-            over(key);
-        }
-        if (early.remove(key)) {
-            queue.add(key);
-        }
+        queue.done(key);
         advance();
     }
 
@@ -632,7 +557,26 @@ final class Moves {
         }
         // Replicate pending changes first, so that no earlier update about the child arrives after this message.
         context.flushIfChanged(move.key);
-        flow.sent(move.suspension, move.target, stateBytes(move), now());
+        long bytes = stateBytes(move);
+        flow.sent(move.suspension, move.target, bytes, now());
+        if (bytes <= BATCHED_STATE_BYTES_MAX
+                && node.understands(move.target.node(), Feature.WORKER_BATCHES)
+                && node.understands(move.target.node(), Feature.PACKED_STATES)) {
+            outbox.send(move.target, offer(entry, move, move.inheritance));
+        } else {
+            sendAlone(entry, move);
+        }
+    }
+
+    /// Handles an offer that fits into no batch.
+    void unsent(Pid target, Adopt offer) {
+        Move move = adopting(offer.former().id(), offer.former().claim().token());
+        if (move != null && move.target.equals(target)) {
+            context.mine(move.key).ifPresent(entry -> sendAlone(entry, move));
+        }
+    }
+
+    private void sendAlone(Entry entry, Move move) {
         try {
             if (move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)) {
                 states.send(
@@ -641,7 +585,7 @@ final class Moves {
                         state,
                         sent -> offer(entry, move, Optional.of(new Inheritance.Of(sent))));
             } else {
-                Self.cast(move.target, offer(entry, move, move.inheritance));
+                outbox.sendNow(move.target, offer(entry, move, move.inheritance));
             }
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
@@ -687,9 +631,10 @@ final class Moves {
     }
 
     private static boolean hasState(Move move) {
-        return move.inheritance.filter(Inheritance.Of.class::isInstance).isPresent();
+        return move.inheritance.orElse(null) instanceof Inheritance.Of;
     }
 
+    /// Completes a move. Call [#advance] afterwards, once for a whole batch.
     void adopted(Entry now, Token former) {
         Move move = adopting((String) now.key().value(), former);
         if (move != null) {
@@ -703,7 +648,7 @@ final class Moves {
                     released.add(pid);
                 }
             });
-            done(move.key);
+            queue.done(move.key);
         }
     }
 
@@ -712,7 +657,7 @@ final class Moves {
             if (hasState(move) && node.understands(failed, Feature.COMPLETE_MOVES)) {
                 context.server(failed)
                         .ifPresent(server ->
-                                Self.cast(server, new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now))));
+                                outbox.send(server, new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now))));
             }
         }
     }
@@ -826,7 +771,7 @@ final class Moves {
         if (move != null) {
             close(move);
         }
-        if (move != null || early.contains(key)) {
+        if (move != null || queue.waitsForFormerOwner(key)) {
             done(key);
         }
     }
@@ -845,13 +790,6 @@ final class Moves {
             context.stays(entry, pid, move.inheritance);
         });
         done(move.key);
-    }
-
-    private void over(Payload key) {
-        List<Runnable> waiting = afterwards.remove(key);
-        if (waiting != null) {
-            waiting.forEach(Runnable::run);
-        }
     }
 
     private @Nullable Move adopting(String id, Token token) {

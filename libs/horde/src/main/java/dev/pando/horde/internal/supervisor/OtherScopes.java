@@ -101,7 +101,7 @@ final class OtherScopes {
     void sendKnownScopes(Sync.Introduction to) {
         if (scope.isPresent() && hasSameLabel(to.scope())) {
             var known = new Sync.KnownScopes(Self.pid(), gateways.knownScopes());
-            Self.cast(to.server(), new SupervisorProtocol.Synced(known));
+            peers.outbox().send(to.server(), new SupervisorProtocol.Synced(known));
         }
     }
 

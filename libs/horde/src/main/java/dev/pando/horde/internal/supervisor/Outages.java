@@ -54,10 +54,12 @@ public final class Outages {
         if (child.serves() || child.state() == ChildState.STOPPING || (child.isLost() && child.isTemporary())) {
             outages.remove(child.id());
         } else {
-            outages.merge(
+            Outage known = outages.get(child.id());
+            outages.put(
                     child.id(),
-                    new Outage(child, clock.nanos(), Optional.empty()),
-                    (known, _) -> new Outage(child, known.sinceNanos(), known.cause()));
+                    known == null
+                            ? new Outage(child, clock.nanos(), Optional.empty())
+                            : new Outage(child, known.sinceNanos(), known.cause()));
         }
     }
 

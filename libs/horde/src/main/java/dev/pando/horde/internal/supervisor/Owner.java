@@ -8,6 +8,10 @@ import dev.pando.core.wire.WireName;
 @WireName("dev.pando.horde.Owner")
 record Owner(NodeName node, long incarnation) {
 
+    boolean is(NodeName other, long itsIncarnation) {
+        return incarnation == itsIncarnation && node.equals(other);
+    }
+
     static Owner of(Entry entry) {
         Claim claim = entry.claim();
         return new Owner(claim.owner(), claim.token().incarnation());

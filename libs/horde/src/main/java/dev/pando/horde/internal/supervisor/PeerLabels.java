@@ -57,6 +57,12 @@ final class PeerLabels {
         chooseWitnesses();
     }
 
+    /// The labels of a peer, or else of this node.
+    SortedMap<String, String> of(NodeName node) {
+        Peer peer = peers.get(node);
+        return peer == null ? cluster.labels() : peer.labels();
+    }
+
     // ---- witnesses
 
     private void chooseWitnesses() {
@@ -105,11 +111,9 @@ final class PeerLabels {
     }
 
     private Stream<Scope> delayedValues(NodeName node) {
-        Peer peer = peers.get(node);
-        return (peer == null ? cluster.labels() : peer.labels())
-                .entrySet().stream()
-                        .filter(label -> delayedLabels.contains(label.getKey()))
-                        .map(label -> new Scope(label.getKey(), label.getValue()));
+        return of(node).entrySet().stream()
+                .filter(label -> delayedLabels.contains(label.getKey()))
+                .map(label -> new Scope(label.getKey(), label.getValue()));
     }
 
     /// The report for a younger server; empty if the placement has no delay. Without it, each node that starts

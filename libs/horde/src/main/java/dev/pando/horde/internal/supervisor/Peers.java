@@ -21,7 +21,6 @@ import dev.pando.horde.Placement;
 import dev.pando.horde.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,7 +32,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -41,7 +39,9 @@ import java.util.stream.Stream;
 /// changes. Confined to the server's process.
 final class Peers {
 
-    private static final int CHUNK = 500;
+    /// The most records and tombstones in one update.
+    static final int UPDATE_SIZE_MAX = 1_000;
+
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SHUTDOWN_RETENTION = Duration.ofMinutes(10);
     /// How long after its first peer a joining server expects to meet the others.
@@ -56,14 +56,14 @@ final class Peers {
     private final long since;
     /// The resource types of this node.
     private final List<String> ours;
-    private final Function<Sync, Cast> envelope;
+    private final Outbox outbox;
     private final Namesakes<Sync.Introduction> peerServers;
     private final PeerLabels labels;
     /// The claims whose children the peers must not see running yet; see [#withhold].
     private final Set<Token> withheld = new HashSet<>();
 
-    private final Set<Payload> changed = new LinkedHashSet<>();
-    private final Map<Tombstone.Grave, Tombstone> removed = new LinkedHashMap<>();
+    private Set<Payload> changed = new LinkedHashSet<>();
+    private Map<Tombstone.Grave, Tombstone> removed = new LinkedHashMap<>();
     /// Caches the results of [#with] until a node joins or leaves.
     private final Map<List<String>, List<NodeName>> able = new LinkedHashMap<>();
     /// The nodes that were connected when this server started and have not sent all their records yet.
@@ -84,7 +84,6 @@ final class Peers {
 
     /// @param listsAllChildren whether the first update to a new peer also lists the children of other nodes.
     ///     Voters do so, because a node with a quorum has heard from a majority of them
-    /// @param envelope wraps a message in the server's protocol
     Peers(
             Cluster cluster,
             Name name,
@@ -93,14 +92,14 @@ final class Peers {
             Replica replica,
             Builds builds,
             boolean listsAllChildren,
-            Function<Sync, Cast> envelope) {
+            Outbox outbox) {
         this.node = cluster.node();
         this.name = name;
         this.scope = scope;
         this.replica = replica;
         this.builds = builds;
         this.listsAllChildren = listsAllChildren;
-        this.envelope = envelope;
+        this.outbox = outbox;
         this.labels = new PeerLabels(cluster, placement);
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
@@ -110,7 +109,8 @@ final class Peers {
     }
 
     private Cast introduction() {
-        return envelope.apply(new Sync.Introduction(Self.pid(), since, ours, leaving, scope, builds.announcement()));
+        return new SupervisorProtocol.Synced(
+                new Sync.Introduction(Self.pid(), since, ours, leaving, scope, builds.announcement()));
     }
 
     /// Whether an introduction comes from a peer, as opposed to one of the [OtherScopes].
@@ -120,7 +120,7 @@ final class Peers {
 
     /// Introduces this server to one that is no peer.
     void introduceTo(Pid server) {
-        Self.cast(server, introduction());
+        outbox.send(server, introduction());
     }
 
     /// Sends the peers this node's build, if that has changed.
@@ -162,7 +162,9 @@ final class Peers {
         leaving = true;
         labels.departed(node.name());
         able.clear();
-        servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Leaving(Self.pid(), isLastResort))));
+        servers()
+                .forEach(server ->
+                        outbox.send(server, new SupervisorProtocol.Synced(new Sync.Leaving(Self.pid(), isLastResort))));
     }
 
     /// Notes that a peer is draining and accepts no more children.
@@ -202,7 +204,7 @@ final class Peers {
         leaving = false;
         lastResorts.remove(Self.pid());
         able.clear();
-        servers().forEach(server -> Self.cast(server, envelope.apply(new Sync.Undrained(Self.pid()))));
+        servers().forEach(server -> outbox.send(server, new SupervisorProtocol.Synced(new Sync.Undrained(Self.pid()))));
     }
 
     void undrained(Pid server) {
@@ -302,23 +304,10 @@ final class Peers {
         }
         if (!isOlder(introduction) && node.understands(server.node(), Feature.SCOPES)) {
             labels.absences(Self.pid(), with(List.of()))
-                    .ifPresent(absences -> Self.cast(server, envelope.apply(absences)));
+                    .ifPresent(absences -> outbox.send(server, new SupervisorProtocol.Synced(absences)));
         }
-        List<Tombstone> tombstones = replica.tombstones().stream()
-                .filter(one -> concerns(one, introduction))
-                .toList();
-        tell(List.of(server), whole(tombstones), tombstones);
-        Self.cast(server, envelope.apply(new Sync.Told(Self.pid(), Optional.of(replica.latestEndedTakeOver()))));
+        outbox.begin(server, new InitialSync(replica, this, introduction, listsAllChildren));
         return true;
-    }
-
-    /// A server that has started after a move has never seen the former claim, and needs only the present one.
-    private boolean concerns(Tombstone tombstone, Sync.Introduction peer) {
-        return !(tombstone instanceof Tombstone.Withdrawn)
-                || tombstone.at().stamp() >= peer.since()
-                || replica.get(tombstone.key())
-                        .filter(entry -> entry.claim().isHandedOver() && entry.serves())
-                        .isEmpty();
     }
 
     /// If an introduction comes from a restarted server, forgets its predecessor and returns it.
@@ -349,6 +338,7 @@ final class Peers {
             labels.departed(lost.server().node());
         }
         labels.forget(lost.server());
+        outbox.forget(lost.server());
         lastResorts.remove(lost.server());
         able.clear();
         return lost.server();
@@ -368,6 +358,10 @@ final class Peers {
     /// Whether a server is the current one of its node. Updates from any other are stale.
     boolean knows(Pid server) {
         return peerServers.knows(server);
+    }
+
+    Outbox outbox() {
+        return outbox;
     }
 
     PeerLabels labels() {
@@ -391,11 +385,11 @@ final class Peers {
         if (claim.isOf(node.name(), node.incarnation())) {
             return since < claim.token().stamp();
         }
-        return peerServers
-                .get(claim.owner())
-                .filter(peer -> peer.server().incarnation() == claim.token().incarnation()
-                        && peer.introduction().since() < claim.token().stamp())
-                .isPresent();
+        Namesakes.Namesake<Sync.Introduction> peer =
+                peerServers.get(claim.owner()).orElse(null);
+        return peer != null
+                && peer.server().incarnation() == claim.token().incarnation()
+                && peer.introduction().since() < claim.token().stamp();
     }
 
     /// Whether an owner is this node or a reachable peer.
@@ -484,72 +478,61 @@ final class Peers {
 
     /// Sends the pending changes to the peers.
     void flush() {
-        List<Entry> entries = changed.stream()
-                .flatMap(key -> replica.get(key).stream())
-                .map(this::mentionable)
-                .filter(this::isOurs)
-                .toList();
-        List<Tombstone> tombstones = List.copyOf(removed.values());
-        if (entries.stream().noneMatch(Entry::isLost)) {
-            tell(servers(), entries, tombstones);
-        } else {
-            servers().forEach(server -> tell(List.of(server), withoutChildrenOf(server, entries), tombstones));
+        if (!changed.isEmpty() || !removed.isEmpty()) {
+            List<Entry> entries = new ArrayList<>(changed.size());
+            for (Payload key : changed) {
+                Entry entry = replica.get(key).orElse(null);
+                if (entry != null) {
+                    entries.add(mentionable(entry));
+                }
+            }
+            List<Tombstone> tombstones = List.copyOf(removed.values());
+            servers().forEach(server -> send(server, withoutChildrenOf(server, entries), tombstones));
+            // New ones, because `clear` takes as long as their largest size.
+            changed = new LinkedHashSet<>();
+            removed = new LinkedHashMap<>();
         }
-        changed.clear();
-        removed.clear();
+        outbox.flush();
     }
 
     /// A server needs no report that its own children exist.
     private List<Entry> withoutChildrenOf(Pid server, List<Entry> entries) {
-        return entries.stream()
-                .filter(entry -> !entry.claim().owner().equals(server.node()) || !hasOwnerOf(entry))
-                .toList();
+        List<Entry> others = new ArrayList<>(entries);
+        others.removeIf(entry -> entry.claim().isOf(server.node(), server.incarnation()) && hasOwnerOf(entry));
+        return others;
     }
 
     /// The form in which this node may send a record. For a child of another node, it may only report that the
     /// child exists. It must send that report when it gives up its own copy of the child. Otherwise peers would
     /// forget the child altogether if the owner's update is late or lost.
-    private Entry mentionable(Entry entry) {
+    Entry mentionable(Entry entry) {
         return isOurs(entry) ? entry : entry.withoutOwner();
     }
 
     /// Sends one peer records that it may not know.
     void offer(Pid server, List<Entry> entries) {
-        tell(List.of(server), entries, List.of());
+        send(server, entries, List.of());
     }
 
-    /// All updates about one child, which go into the same message. So a node learns atomically that one owner has
-    /// given the child up and that another has it now.
-    private record Piece(Payload key, List<Tombstone> tombstones, List<Entry> entries) {
-        static Piece of(Payload key) {
-            return new Piece(key, new ArrayList<>(), new ArrayList<>());
+    private void send(Pid server, List<Entry> entries, List<Tombstone> tombstones) {
+        updates(server, entries, tombstones).forEach(update -> outbox.send(server, update));
+    }
+
+    /// The messages with which a peer gets these records.
+    List<Cast> updates(Pid server, List<Entry> entries, List<Tombstone> tombstones) {
+        List<Entry> sent = new ArrayList<>(entries);
+        if (!comparesTypes(server)) {
+            // Release 0.5 would drop a whole update for one unreadable spec.
+            sent.removeIf(entry -> !Specs.isReadable(entry.spec()));
         }
-    }
-
-    /// Release 0.5 would drop a whole batch for one unreadable spec.
-    private void tell(Collection<Pid> servers, List<Entry> entries, List<Tombstone> tombstones) {
-        List<Entry> readable =
-                entries.stream().filter(entry -> Specs.isReadable(entry.spec())).toList();
-        if (readable.size() == entries.size()) {
-            send(servers, entries, tombstones);
-        } else {
-            servers.forEach(server -> send(List.of(server), comparesTypes(server) ? entries : readable, tombstones));
+        if (!withheld.isEmpty()) {
+            sent.replaceAll(this::visible);
         }
-    }
-
-    private void send(Collection<Pid> servers, List<Entry> entries, List<Tombstone> tombstones) {
-        Map<Payload, Piece> byKey = new LinkedHashMap<>();
-        tombstones.forEach(tombstone ->
-                byKey.computeIfAbsent(tombstone.key(), Piece::of).tombstones().add(tombstone));
-        entries.forEach(
-                entry -> byKey.computeIfAbsent(entry.key(), Piece::of).entries().add(visible(entry)));
-        peerServers.tell(servers, List.copyOf(byKey.values()), CHUNK, this::message);
-    }
-
-    private Cast message(List<Piece> pieces) {
-        return envelope.apply(update(
-                pieces.stream().flatMap(piece -> piece.entries().stream()).toList(),
-                pieces.stream().flatMap(piece -> piece.tombstones().stream()).toList()));
+        List<Cast> updates = new ArrayList<>();
+        for (Sync.News part : update(sent, tombstones).split(UPDATE_SIZE_MAX)) {
+            updates.add(new SupervisorProtocol.Synced(part));
+        }
+        return updates;
     }
 
     /// A message of this server with these records.
@@ -557,24 +540,8 @@ final class Peers {
         return new Sync.News(Self.pid(), entries, tombstones);
     }
 
-    /// The first update for a new peer. It has the records of this node's children, and of the children without a
-    /// living owner. It also reports the existence of the children that this node has given up, or of all children
-    /// if so configured.
-    private List<Entry> whole(List<Tombstone> tombstones) {
-        Set<Payload> givenUp = new LinkedHashSet<>();
-        for (Tombstone tombstone : tombstones) {
-            if (tombstone instanceof Tombstone.Withdrawn) {
-                givenUp.add(tombstone.key());
-            }
-        }
-        return replica.entries().stream()
-                .map(entry -> listsAllChildren || givenUp.contains(entry.key()) ? mentionable(entry) : entry)
-                .filter(this::isOurs)
-                .toList();
-    }
-
     /// Whether this node may send a record in full: it owns the child, or the child is ownerless.
-    private boolean isOurs(Entry entry) {
+    boolean isOurs(Entry entry) {
         return entry.isLost() || entry.claim().isOf(node.name(), node.incarnation());
     }
 

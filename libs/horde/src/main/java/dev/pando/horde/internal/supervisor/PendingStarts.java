@@ -19,6 +19,7 @@ import java.util.Optional;
 /// for a while, the request is repeated.
 final class PendingStarts {
 
+    private final Outbox outbox;
     private final Map<String, Request> byId = new LinkedHashMap<>();
 
     /// One child, and the callers that wait for it.
@@ -55,6 +56,10 @@ final class PendingStarts {
                 first = false;
             }
         }
+    }
+
+    PendingStarts(Outbox outbox) {
+        this.outbox = outbox;
     }
 
     /// Adds a waiting caller.
@@ -107,7 +112,7 @@ final class PendingStarts {
         if (requester.equals(Self.pid())) {
             answer(running.id(), running.pid().orElseThrow(), started);
         } else {
-            Self.cast(requester, new SupervisorProtocol.Placed(running, started));
+            outbox.send(requester, new SupervisorProtocol.Placed(running, started));
         }
     }
 
@@ -121,12 +126,17 @@ final class PendingStarts {
         if (requester.equals(Self.pid())) {
             refuse(id, reason);
         } else {
-            Refusal.send(requester, reason, why -> new SupervisorProtocol.NotPlaced(id, why));
+            Refusal.send(outbox, requester, reason, why -> new SupervisorProtocol.NotPlaced(id, why));
         }
     }
 
     void refuse(String id, ExitReason reason) {
         take(id).ifPresent(request -> request.callers.forEach(caller -> caller.reply(new Ensured.NotStarted(reason))));
+    }
+
+    /// Makes a requesting server repeat its request.
+    void askAgain(Pid requester, String id) {
+        outbox.send(requester, new SupervisorProtocol.AskAgain(id));
     }
 
     /// Clears the target of all requests that were sent to a lost server.

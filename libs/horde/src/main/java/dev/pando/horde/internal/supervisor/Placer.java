@@ -1,6 +1,5 @@
 package dev.pando.horde.internal.supervisor;
 
-import dev.pando.cluster.Cluster;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -16,7 +15,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.event.Level;
@@ -25,7 +23,6 @@ import org.slf4j.event.Level;
 /// and no node is chosen. Confined to the server's process.
 final class Placer {
 
-    private final Cluster cluster;
     private final Node node;
     private final SupervisorOptions options;
     private final Peers peers;
@@ -36,15 +33,14 @@ final class Placer {
     private boolean stopping;
 
     Placer(
-            Cluster cluster,
+            Node node,
             SupervisorOptions options,
             Peers peers,
             Replica replica,
             Builds builds,
             Specs specs,
             GroupedLog eventLog) {
-        this.cluster = cluster;
-        this.node = cluster.node();
+        this.node = node;
         this.options = options;
         this.peers = peers;
         this.replica = replica;
@@ -84,11 +80,9 @@ final class Placer {
     ///
     /// @param lastResort whether even a halted node should run the child
     boolean mayRunHere(ChildSpec spec, boolean lastResort) {
-        return place(
-                        spec,
-                        candidates(spec, one -> one.node().equals(node.name()) && (lastResort || !isHalted(one))),
-                        Absence.FOREVER)
-                .isPresent();
+        return peers.with(resources(spec)).contains(node.name())
+                && (lastResort || !isHalted(Owner.of(Self.pid())))
+                && place(spec, List.of(candidate(node.name())), Absence.FOREVER).isPresent();
     }
 
     /// Whether the build of any node can run a child, even if that node takes none now.
@@ -145,16 +139,23 @@ final class Placer {
     /// The candidates for a new child do not depend on its spec, so that nodes of different builds choose the same one.
     private List<Candidate> candidates(ChildSpec spec) {
         Entry known = replica.get(new Payload(spec.id())).orElse(null);
+        if (builds.areAlike() && (known == null || Specs.isReadable(known.spec()))) {
+            return candidates(peers.with(resources(spec)));
+        }
         return candidates(
                 spec, one -> !isHalted(one) && (known == null || specs.canRun(one, known.spec(), Owner.of(known))));
     }
 
     private List<Candidate> candidates(ChildSpec spec, Predicate<Owner> eligible) {
-        List<Candidate> candidates = new ArrayList<>();
-        for (NodeName name : peers.with(resources(spec))) {
-            if (eligible.test(Owner.of(peers.on(name).orElseGet(Self::pid)))) {
-                candidates.add(candidate(name));
-            }
+        List<NodeName> names = new ArrayList<>(peers.with(resources(spec)));
+        names.removeIf(name -> !eligible.test(Owner.of(peers.on(name).orElseGet(Self::pid))));
+        return candidates(names);
+    }
+
+    private List<Candidate> candidates(List<NodeName> names) {
+        List<Candidate> candidates = new ArrayList<>(names.size());
+        for (NodeName name : names) {
+            candidates.add(candidate(name));
         }
         return Collections.unmodifiableList(candidates);
     }
@@ -171,9 +172,7 @@ final class Placer {
     }
 
     private Candidate candidate(NodeName of) {
-        SortedMap<String, String> labels =
-                of.equals(node.name()) ? cluster.labels() : cluster.labels(of).orElseGet(Collections::emptySortedMap);
-        return new Candidate(of, labels, replica.countOwnedBy(of));
+        return new Candidate(of, peers.labels().of(of), replica.countOwnedBy(of));
     }
 
     /// Calls the placement. An exception must not end the server, which would also end all children of this node.

@@ -239,7 +239,8 @@ final class QuorumGuard implements Guard {
     }
 
     private void report(List<Pid> servers) {
-        servers.forEach(server -> Self.cast(server, new SupervisorProtocol.ReportFailures(Self.pid(), reported)));
+        servers.forEach(
+                server -> peers.outbox().send(server, new SupervisorProtocol.ReportFailures(Self.pid(), reported)));
     }
 
     @Override
@@ -295,7 +296,7 @@ final class QuorumGuard implements Guard {
     @Override
     public void answer(Pid asker) {
         if (peers.knows(asker)) {
-            Self.cast(asker, new SupervisorProtocol.Pong(Self.pid()));
+            peers.outbox().send(asker, new SupervisorProtocol.Pong(Self.pid()));
         }
     }
 
@@ -305,7 +306,8 @@ final class QuorumGuard implements Guard {
         long now = now();
         for (NodeName voter : quorum.voters()) {
             if (!detector.isThere(voter)) {
-                peers.on(voter).ifPresent(server -> Self.cast(server, new SupervisorProtocol.Ping(Self.pid())));
+                peers.on(voter)
+                        .ifPresent(server -> peers.outbox().send(server, new SupervisorProtocol.Ping(Self.pid())));
             }
         }
         waiting.values().removeIf(deadline -> now - deadline >= 0);

@@ -8,6 +8,7 @@ import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.SupervisorStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -59,13 +60,12 @@ final class RecordStore {
     }
 
     Optional<Entry> mine(Payload key) {
-        return get(key).filter(this::isMine);
+        Optional<Entry> known = get(key);
+        return known.isPresent() && isMine(known.get()) ? known : Optional.empty();
     }
 
     List<Entry> mine() {
-        return replica.ownedBy(node.name(), node.incarnation()).stream()
-                .filter(this::isMine)
-                .toList();
+        return replica.entries().stream().filter(this::isMine).toList();
     }
 
     /// The next children of this node after an id, in order of their ids.
@@ -97,6 +97,22 @@ final class RecordStore {
     /// Whether another node's copy of a child has lost to that of this node, and has not ended yet.
     boolean isContested(Payload key) {
         return replica.isContested(key);
+    }
+
+    SupervisorStatus status(boolean hasQuorum) {
+        int running = 0;
+        int unsettled = 0;
+        int crashed = 0;
+        int lost = 0;
+        for (Entry entry : replica.entries()) {
+            switch (entry.state()) {
+                case RUNNING, HANDING_OVER, STOPPING -> running++;
+                case STARTING, PENDING, SUSPENDED -> unsettled++;
+                case CRASHED -> crashed++;
+                case LOST_OWNER -> lost++;
+            }
+        }
+        return new SupervisorStatus(peers.count() + 1, running, unsettled, crashed, lost, hasQuorum);
     }
 
     // ---- local decisions
@@ -200,11 +216,13 @@ final class RecordStore {
         }
         Entry entry = told.isLost() || peers.hasOwnerOf(told) ? told : told.withoutOwner();
         Optional<Replica.Change> change = replica.hear(entry);
-        change.ifPresent(heard -> {
+        if (change.isPresent()) {
             node.hybridClock().observe(entry.claim().token().stamp());
             directory.put(entry);
-            passOn(entry, heard);
-        });
+            if (isVoter && entry.claim().takeOvers() > 0) {
+                passOn(entry, change.get());
+            }
+        }
         return change;
     }
 
@@ -222,7 +240,7 @@ final class RecordStore {
         boolean isNew = change.before()
                 .filter(before -> before.claim().equals(entry.claim()))
                 .isEmpty();
-        if (isVoter && isNew && entry.claim().takeOvers() > 0) {
+        if (isNew) {
             publish(entry.key());
         }
     }
@@ -290,8 +308,8 @@ final class RecordStore {
     void flush() {
         flushing = false;
         flushedNanos = node.host().clock().nanos();
-        peers.flush();
         acks.sendAcks();
+        peers.flush();
     }
 
     /// Runs an action once another node has confirmed a child that this node has claimed; at once if there is no
@@ -333,6 +351,10 @@ final class RecordStore {
     /// Handles another node's confirmation of a local decision.
     void acked(Token of) {
         acks.confirm(of);
+    }
+
+    void unsent(Token of, Outbox.Unsent unsent) {
+        acks.unsent(of, unsent);
     }
 
     /// Stops waiting for a confirmation. Losing the record of a child that should not run does no harm.

@@ -3,7 +3,6 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.Cast;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Pid;
-import dev.pando.core.Self;
 import dev.pando.core.wire.WireException;
 import java.util.function.Function;
 
@@ -12,12 +11,13 @@ final class Refusal {
 
     private static final int TEXT_MAX = 1000;
 
-    static void send(Pid to, ExitReason reason, Function<ExitReason, Cast> message) {
+    static void send(Outbox outbox, Pid to, ExitReason reason, Function<ExitReason, Cast> message) {
         try {
-            Self.cast(to, message.apply(reason));
+            outbox.sendNow(to, message.apply(reason));
         } catch (WireException e) {
             String text = reason.toString();
-            Self.cast(to, message.apply(ExitReason.Other.of(text.substring(0, Math.min(text.length(), TEXT_MAX)))));
+            outbox.sendNow(
+                    to, message.apply(ExitReason.Other.of(text.substring(0, Math.min(text.length(), TEXT_MAX)))));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,13 @@ final class Replica {
 
     Collection<Entry> entries() {
         return entries.values();
+    }
+
+    /// The children that have a record or a tombstone.
+    List<Payload> keys() {
+        List<Payload> keys = new ArrayList<>(entries.keySet());
+        tombstones.keySet().stream().filter(key -> !entries.containsKey(key)).forEach(keys::add);
+        return keys;
     }
 
     List<Tombstone> tombstones() {
@@ -134,11 +142,13 @@ final class Replica {
         if (isOver(entry.key(), entry.claim())) {
             return Optional.empty();
         }
-        if (known.filter(before -> !entry.replaces(before)).isPresent()) {
+        if (known.isPresent() && !entry.replaces(known.get())) {
             standBack(entry, known.get());
             return Optional.empty();
         }
-        known.ifPresent(before -> standBack(before, entry));
+        if (known.isPresent()) {
+            standBack(known.get(), entry);
+        }
         put(entry);
         return Optional.of(new Change(known, Optional.of(entry)));
     }
@@ -147,20 +157,22 @@ final class Replica {
         if (loser.yields() || winner.yields() || loser.hasOwnerOf(winner)) {
             return;
         }
-        List<Entry> standing = rivals.computeIfAbsent(loser.key(), _ -> new ArrayList<>());
-        boolean stale =
-                standing.stream().anyMatch(other -> other.hasOwnerOf(loser) && other.version() >= loser.version());
-        if (!stale) {
-            standing.removeIf(other -> other.hasOwnerOf(loser));
-            standing.add(loser);
+        List<Entry> standing = rivals.computeIfAbsent(loser.key(), _ -> new ArrayList<>(1));
+        for (int i = 0; i < standing.size(); i++) {
+            Entry other = standing.get(i);
+            if (other.hasOwnerOf(loser)) {
+                standing.set(i, other.version() >= loser.version() ? other : loser);
+                return;
+            }
         }
+        standing.add(loser);
     }
 
     private void dropRivals(Tombstone tombstone) {
-        rivals.computeIfPresent(tombstone.key(), (_, standing) -> {
-            standing.removeIf(rival -> tombstone.covers(rival.claim()));
-            return standing.isEmpty() ? null : standing;
-        });
+        List<Entry> standing = rivals.get(tombstone.key());
+        if (standing != null && standing.removeIf(rival -> tombstone.covers(rival.claim())) && standing.isEmpty()) {
+            rivals.remove(tombstone.key());
+        }
     }
 
     private void dropRivalsOf(NodeName node, long incarnation) {
@@ -171,8 +183,9 @@ final class Replica {
 
     /// Whether a copy that has lost an earlier conflict, and still runs, would win against this claim.
     boolean hasRivalThatBeats(Payload key, Claim claim) {
-        return rivals.getOrDefault(key, List.of()).stream()
-                .anyMatch(rival -> rival.claim().beats(claim));
+        List<Entry> standing = rivals.get(key);
+        return standing != null
+                && standing.stream().anyMatch(rival -> rival.claim().beats(claim));
     }
 
     /// Whether a copy of a child has lost to the known one, and has not ended yet.
@@ -182,16 +195,18 @@ final class Replica {
 
     /// Removes and returns the record that would win among the losing copies on living nodes.
     private Optional<Entry> successor(Payload key) {
-        List<Entry> standing = rivals.getOrDefault(key, List.of());
-        Optional<Entry> best =
-                standing.stream().reduce((one, other) -> one.claim().beats(other.claim()) ? one : other);
-        best.ifPresent(one -> {
-            standing.remove(one);
-            if (standing.isEmpty()) {
-                rivals.remove(key);
-            }
-        });
-        return best;
+        List<Entry> standing = rivals.get(key);
+        if (standing == null) {
+            return Optional.empty();
+        }
+        int best = 0;
+        for (int i = 1; i < standing.size(); i++) {
+            best = standing.get(best).claim().beats(standing.get(i).claim()) ? best : i;
+        }
+        if (standing.size() == 1) {
+            rivals.remove(key);
+        }
+        return Optional.of(standing.remove(best));
     }
 
     /// Applies a tombstone from another node; empty if that removes no record. The best of the losing claims
@@ -199,20 +214,24 @@ final class Replica {
     Optional<Change> hear(Tombstone tombstone) {
         bury(tombstone);
         dropRivals(tombstone);
-        return get(tombstone.key())
-                .filter(entry -> tombstone.covers(entry.claim()))
-                .map(covered -> {
-                    drop(covered.key());
-                    Optional<Entry> next = successor(covered.key());
-                    next.ifPresent(this::put);
-                    return new Change(Optional.of(covered), next);
-                });
+        Entry covered = entries.get(tombstone.key());
+        if (covered == null || !tombstone.covers(covered.claim())) {
+            return Optional.empty();
+        }
+        drop(covered.key());
+        Optional<Entry> next = successor(covered.key());
+        next.ifPresent(this::put);
+        return Optional.of(new Change(Optional.of(covered), next));
     }
 
     /// Whether a tombstone says that this claim of the child has ended.
     boolean isOver(Payload key, Claim claim) {
+        return hasEndedBefore(key, claim, Long.MAX_VALUE);
+    }
+
+    boolean hasEndedBefore(Payload key, Claim claim, long stamp) {
         for (Tombstone tombstone : tombstonesOf(key)) {
-            if (tombstone.covers(claim)) {
+            if (tombstone.covers(claim) && tombstone.at().stamp() < stamp) {
                 return true;
             }
         }
@@ -284,7 +303,7 @@ final class Replica {
 
     /// The children that no node runs.
     List<Entry> orphans() {
-        return idle.stream().flatMap(key -> get(key).stream()).toList();
+        return idle.stream().map(entries::get).filter(Objects::nonNull).toList();
     }
 
     /// The timestamp that the next claim of a child must exceed; 0 if there is no constraint.
@@ -313,13 +332,16 @@ final class Replica {
 
     /// The seed for a random placement: the timestamp of the child's last claim or end; 0 if none is known.
     long draw(Payload key) {
-        Optional<Token> claim = get(key).map(entry -> entry.claim().token());
-        return claim.or(() -> tombstonesOf(key).stream()
-                        .filter(Tombstone.Ended.class::isInstance)
-                        .map(Tombstone::at)
-                        .findFirst())
-                .map(Token::stamp)
-                .orElse(0L);
+        Entry known = entries.get(key);
+        if (known != null) {
+            return known.claim().token().stamp();
+        }
+        for (Tombstone tombstone : tombstonesOf(key)) {
+            if (tombstone instanceof Tombstone.Ended) {
+                return tombstone.at().stamp();
+            }
+        }
+        return 0;
     }
 
     /// The claim with which a node starts a child or takes it over.

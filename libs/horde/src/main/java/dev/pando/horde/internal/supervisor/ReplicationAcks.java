@@ -3,7 +3,6 @@ package dev.pando.horde.internal.supervisor;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
-import dev.pando.core.wire.WireException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,17 +59,17 @@ final class ReplicationAcks {
         }
         List<Pid> servers = peers.labels().witnesses();
         Pid server = servers.get(Math.floorMod(Long.hashCode(of.stamp()) + decision.asked++, servers.size()));
-        try {
-            Self.cast(server, new SupervisorProtocol.Replicate(of, decision.update));
-        } catch (WireException e) {
-            log.error(
-                    "{} cannot send {} the record of a child that has started here, and would be lost with this node:"
-                            + " {}",
-                    Self.node(),
-                    server.node(),
-                    e.getMessage());
-            confirm(of);
-        }
+        peers.outbox().send(server, new SupervisorProtocol.Replicate(of, decision.update));
+    }
+
+    /// Stops waiting for the confirmation of an update that cannot be sent.
+    void unsent(Token of, Outbox.Unsent unsent) {
+        log.error(
+                "{} cannot send {} the record of a child that has started here, and would be lost with this node: {}",
+                Self.node(),
+                unsent.server().node(),
+                unsent.cause().getMessage());
+        confirm(of);
     }
 
     /// Asks for all confirmations that are missing; to be called when a peer is lost.
@@ -109,7 +108,8 @@ final class ReplicationAcks {
 
     /// Sends the confirmations that [#ackLater] has collected.
     void sendAcks() {
-        owed.forEach((server, tokens) -> Self.cast(server, new SupervisorProtocol.Replicated(List.copyOf(tokens))));
+        owed.forEach((server, tokens) ->
+                peers.outbox().send(server, new SupervisorProtocol.Replicated(List.copyOf(tokens))));
         owed.clear();
     }
 

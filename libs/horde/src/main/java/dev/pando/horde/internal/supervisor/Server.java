@@ -79,6 +79,8 @@ public record Server(
                 case HandOver.Suspended suspended -> state.suspended(suspended);
                 case Moves.ExportsDue due -> state.moves().exportsDue(due);
                 case Moves.FlowTimer timer -> state.moves().timedOut(timer);
+                case Outbox.Due _ -> state.outbox().due();
+                case Outbox.Unsent unsent -> state.unsent(unsent);
                 case Slices.Next next -> next.run();
                 case IdleChildren.Due _ -> state.checkIdle();
                 case PausedChildren.Expired expired -> state.expired(expired);

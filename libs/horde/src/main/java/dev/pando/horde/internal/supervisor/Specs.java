@@ -51,6 +51,9 @@ final class Specs {
 
     /// A spec that has just arrived from another node, as this one may keep it.
     ChildSpec received(ChildSpec spec, Owner sender) {
+        if (builds.areAlike()) {
+            return spec;
+        }
         return builds.of(sender)
                 .filter(writer -> !writer.readsLike(builds.own()))
                 .flatMap(writer -> breaking(kindOf(spec), writer, builds.own()))
@@ -141,7 +144,8 @@ final class Specs {
     /// Why this node would misread a state. One that it may only fail to read is worth a try.
     Optional<String> misreading(Owner owner, String kind, Exported state, ChildSpec own) {
         if (kind.equals(kindOf(own))
-                && builds.of(owner).filter(builds.own()::readsLike).isPresent()) {
+                && (builds.areAlike()
+                        || builds.of(owner).filter(builds.own()::readsLike).isPresent())) {
             return Optional.empty();
         }
         return stateChanges(owner, kind, state.version(), own).stream()

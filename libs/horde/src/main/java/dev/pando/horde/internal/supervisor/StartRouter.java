@@ -156,7 +156,7 @@ final class StartRouter {
         if (Specs.isReadable(spec)) {
             pass(server, spec, requester, HOPS_MAX);
         } else {
-            Self.cast(requester, new SupervisorProtocol.PlaceOn(spec.id(), server));
+            peers.outbox().send(requester, new SupervisorProtocol.PlaceOn(spec.id(), server));
         }
     }
 
@@ -181,15 +181,13 @@ final class StartRouter {
         } else {
             forwarded.passed(new ForwardedRequests.Request(spec.id(), requester, server));
         }
-        Self.cast(server, new SupervisorProtocol.Place(spec, requester, hops + 1));
+        peers.outbox().send(server, new SupervisorProtocol.Place(spec, requester, hops + 1));
     }
 
     /// Handles the loss of a server that may be the target of requests.
     void lost(Pid server) {
         pending.lost(server);
-        forwarded
-                .lost(server)
-                .forEach(request -> Self.cast(request.requester(), new SupervisorProtocol.AskAgain(request.id())));
+        forwarded.lost(server).forEach(request -> pending.askAgain(request.requester(), request.id()));
     }
 
     /// Repeats the request for a child whose target is lost.

@@ -27,19 +27,21 @@ import org.slf4j.event.Level;
 final class StateMessages {
 
     private final Node node;
+    private final Outbox outbox;
     private final GroupedLog eventLog;
     /// The replies that wait for their state, by their sender.
     private final Map<Pid, List<Answer>> received = new HashMap<>();
 
-    StateMessages(Node node, GroupedLog eventLog) {
+    StateMessages(Node node, Outbox outbox, GroupedLog eventLog) {
         this.node = node;
+        this.outbox = outbox;
         this.eventLog = eventLog;
     }
 
     /// @throws WireException if even the state alone cannot be sent
     void send(Pid server, String child, Exported state, Function<Exported, Cast> message) {
         Consumer<Exported> cast =
-                one -> Self.cast(server, message.apply(ProcessAccess.get().readableBy(node, server.node(), one)));
+                one -> outbox.sendNow(server, message.apply(ProcessAccess.get().readableBy(node, server.node(), one)));
         try {
             cast.accept(state);
         } catch (WireException e) {
@@ -61,23 +63,23 @@ final class StateMessages {
         }
     }
 
-    private static void sendApart(Pid server, List<Answer> answers, Consumer<List<Answer>> castWith) {
+    private void sendApart(Pid server, List<Answer> answers, Consumer<List<Answer>> castWith) {
         sendAhead(server, answers);
         try {
             castWith.accept(List.of());
         } catch (WireException e) {
-            Self.cast(server, new Replies(Self.pid(), List.of()));
+            outbox.sendNow(server, new Replies(Self.pid(), List.of()));
             throw e;
         }
     }
 
-    private static void sendAhead(Pid server, List<Answer> answers) {
+    private void sendAhead(Pid server, List<Answer> answers) {
         try {
-            Self.cast(server, new Replies(Self.pid(), answers));
+            outbox.sendNow(server, new Replies(Self.pid(), answers));
         } catch (WireException _) {
             int half = answers.size() / 2;
             if (half == 0) {
-                Self.cast(
+                outbox.sendNow(
                         server,
                         new Replies(
                                 Self.pid(),

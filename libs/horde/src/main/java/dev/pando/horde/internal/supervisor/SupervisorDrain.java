@@ -134,9 +134,7 @@ public final class SupervisorDrain implements NodeDrain.Part {
     }
 
     private long childrenHere() {
-        return directory.children().stream()
-                .filter(child -> child.pid().filter(node::isHere).isPresent())
-                .count();
+        return directory.countProcessesOn(node);
     }
 
     @Override

@@ -114,6 +114,12 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @WireName("dev.pando.horde.SupervisorProtocol$Synced")
     record Synced(Sync sync) implements SupervisorProtocol, Cast {}
 
+    /// Several messages of one peer, in the form of [BatchWriter].
+    @Requires(Feature.WORKER_BATCHES)
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Batch(List<Owner> owners, List<ChildSpec> specs, List<Inheritance> states, byte[] fields)
+            implements SupervisorProtocol, Cast {}
+
     /// A peer asks this node to start a child, or to forward the request to the child's node.
     ///
     /// @param requester the server that asked first, and gets the answer

@@ -20,14 +20,13 @@ import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.WorkerNotice;
-import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorOptions;
-import dev.pando.horde.SupervisorStatus;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Moved;
@@ -35,7 +34,6 @@ import dev.pando.horde.internal.supervisor.SupervisorProtocol.Terminated;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,6 +75,7 @@ final class SupervisorState implements Moves.Context {
     private final Specs specs;
     private final FailedRestores restores;
     private final DeployCheck deployCheck;
+    private final Outbox outbox;
     private final Peers peers;
     private final OtherScopes otherScopes;
     private final RecordStore records;
@@ -91,7 +90,7 @@ final class SupervisorState implements Moves.Context {
     private final Moves moves;
     private final Rebalancer rebalancer;
     private final Adoptions adoptions;
-    private final PendingStarts pending = new PendingStarts();
+    private final PendingStarts pending;
     private final LocalChildren children;
     private final FencedChildren fenced;
     private final SuspendedStates suspendedStates;
@@ -101,6 +100,7 @@ final class SupervisorState implements Moves.Context {
     private final GracefulShutdown shutdown;
     private final Arrivals arrivals;
     private final Slices resumptions;
+    private final PeerUpdates updates;
 
     SupervisorState(
             Cluster cluster,
@@ -118,6 +118,8 @@ final class SupervisorState implements Moves.Context {
         Optional<Quorum> quorum = options.placement().required();
         this.builds = new Builds(cluster, directory.hasWorkers(), specOf.isPresent());
         this.specs = new Specs(node, builds, specOf);
+        this.outbox = new Outbox(node);
+        this.pending = new PendingStarts(outbox);
         this.peers = new Peers(
                 cluster,
                 server,
@@ -126,7 +128,7 @@ final class SupervisorState implements Moves.Context {
                 replica,
                 builds,
                 quorum.filter(needed -> needed.voters().contains(node.name())).isPresent(),
-                SupervisorProtocol.Synced::new);
+                outbox);
 
         this.arrivals = new Arrivals(cluster, server, peers, directory, gateways.scope());
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
@@ -135,12 +137,12 @@ final class SupervisorState implements Moves.Context {
         this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
         this.lostStates = new LostStates(cluster, directory, gateways.scope(), peers, eventLog);
-        this.placer = new Placer(cluster, options, peers, replica, builds, specs, eventLog);
+        this.placer = new Placer(node, options, peers, replica, builds, specs, eventLog);
         this.restores = new FailedRestores(node, replica, peers, placer);
         this.deployCheck = new DeployCheck(node, directory, options, replica, peers, builds, specs, placer, restores);
         this.idle = new IdleChildren(node, records, directory, options.passivateAfter());
         this.paused = new PausedChildren(node, options, records, eventLog);
-        this.states = new StateMessages(node, eventLog);
+        this.states = new StateMessages(node, outbox, eventLog);
         this.merges = new Merges(node, replica, peers, specs, idle, states, lostStates);
         this.losers = new ConflictLosers(node, merges, lostStates, options.handOver(), eventLog);
         var flow = new MoveFlow(
@@ -148,7 +150,7 @@ final class SupervisorState implements Moves.Context {
                 Runtime.getRuntime().maxMemory() / HEAP_SHARES,
                 peers.labels()::isInOtherRegion);
         var waits = new MoveWaits(node.host().clock(), options.drain());
-        this.moves = new Moves(node, this, flow, waits, states, options.handOver(), eventLog);
+        this.moves = new Moves(node, this, flow, waits, states, outbox, options.handOver(), eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer, specs, restores);
         this.children = new LocalChildren(
@@ -181,6 +183,24 @@ final class SupervisorState implements Moves.Context {
                 otherScopes,
                 quorum.map(needed -> new PendingTakeOvers(node.name(), needed, this::askToConfirm)));
         this.router = new StartRouter(node.name(), records, peers, placer, specs, pending, children, failover);
+        this.updates = new PeerUpdates(
+                node,
+                peers,
+                records,
+                specs,
+                builds,
+                deployCheck,
+                guard,
+                failover,
+                pending,
+                children,
+                paused,
+                fenced,
+                names,
+                adoptions,
+                moves,
+                merges,
+                losers);
         this.shutdown =
                 new GracefulShutdown(node, supervisor, records, peers, children, moves, merges, losers, lostStates);
     }
@@ -188,7 +208,7 @@ final class SupervisorState implements Moves.Context {
     private Optional<Token> askToConfirm(NodeName voter, Entry claimed) {
         return peers.on(voter).map(server -> {
             Token question = node.nextToken();
-            Self.cast(server, new SupervisorProtocol.Replicate(question, peers.update(List.of(claimed), List.of())));
+            outbox.send(server, new SupervisorProtocol.Replicate(question, peers.update(List.of(claimed), List.of())));
             return question;
         });
     }
@@ -233,18 +253,24 @@ final class SupervisorState implements Moves.Context {
             // The peer repeats its introduction in answer to that of this server.
             return;
         }
-        if (!(message instanceof SupervisorProtocol.CatchUp)) {
+        if (!(message instanceof SupervisorProtocol.CatchUp || message instanceof SupervisorProtocol.Batch)) {
             introduce();
         }
         switch (message) {
+            case SupervisorProtocol.Batch batch -> unpack(batch).forEach(this::handle);
             case SupervisorProtocol.Ensure ensure -> ensure(ensure);
             case SupervisorProtocol.Terminate terminate -> terminate(Self.from(terminate), new Payload(terminate.id()));
-            case SupervisorProtocol.CatchUp catchUp -> Self.from(catchUp).reply(true);
+            case SupervisorProtocol.CatchUp catchUp -> {
+                outbox.flush();
+                Self.from(catchUp).reply(true);
+            }
             case SupervisorProtocol.ListOwned list -> Self.from(list).reply(records.page(list.after(), list.limit()));
-            case SupervisorProtocol.Count count -> Self.from(count).reply(status());
+            case SupervisorProtocol.Count count ->
+                Self.from(count).reply(records.status(guard.refusal().isEmpty()));
             case SupervisorProtocol.Place place -> place(place);
             case SupervisorProtocol.PlaceOn(String id, Pid server) -> router.placeOn(id, server);
-            case SupervisorProtocol.Placed(Entry entry, boolean started) -> placed(fromOwner(entry), started);
+            case SupervisorProtocol.Placed(Entry entry, boolean started) ->
+                updates.placed(updates.fromOwner(entry), started);
             case SupervisorProtocol.NotPlaced(String id, ExitReason reason) ->
                 pending.refuse(id, paused.retriable(id, reason));
             case SupervisorProtocol.AskAgain(String id) -> router.askAgain(id);
@@ -267,14 +293,14 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Redistribute redistribute ->
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
             case SupervisorProtocol.Adopt adopt ->
-                adopt(new SupervisorProtocol.Adopt(
-                        fromOwner(adopt.former()),
+                updates.adopt(new SupervisorProtocol.Adopt(
+                        updates.fromOwner(adopt.former()),
                         adopt.inheritance().map(any -> states.complete(adopt.from(), any)),
                         adopt.from(),
                         adopt.merged(),
                         adopt.cause()));
             case SupervisorProtocol.Replies replies -> states.receive(replies);
-            case SupervisorProtocol.Adopted(Entry now, Token former) -> moves.adopted(fromOwner(now), former);
+            case SupervisorProtocol.Adopted(Entry now, Token former) -> updates.adopted(now, former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
                 moves.notAdopted(id, former, reason, tried);
             case SupervisorProtocol.RestoredElsewhere(String id, Owner by) -> {
@@ -312,10 +338,10 @@ final class SupervisorState implements Moves.Context {
                 capacityChanged();
             }
             case SupervisorProtocol.Synced(Sync.Introduction introduction) -> met(introduction);
-            case SupervisorProtocol.Synced(Sync.News update) -> apply(update);
+            case SupervisorProtocol.Synced(Sync.News update) -> updates.apply(update);
             case SupervisorProtocol.Synced(Sync.Told told) -> told(told);
-            case SupervisorProtocol.Replicate(Token of, Sync.News update) -> replicate(of, update);
-            case SupervisorProtocol.Replicated(List<Token> of) -> of.forEach(this::replicated);
+            case SupervisorProtocol.Replicate(Token of, Sync.News update) -> updates.replicate(of, update);
+            case SupervisorProtocol.Replicated(List<Token> of) -> of.forEach(updates::replicated);
             case SupervisorProtocol.WaitForQuorum wait -> guard.await(Self.from(wait), wait.budgetNanos());
             case SupervisorProtocol.ReportFailures failures -> guard.hear(failures);
             case SupervisorProtocol.Ping(Pid asker) -> guard.answer(asker);
@@ -332,8 +358,35 @@ final class SupervisorState implements Moves.Context {
         }
     }
 
+    private List<SupervisorProtocol> unpack(SupervisorProtocol.Batch batch) {
+        try {
+            return BatchReader.unpack(batch);
+        } catch (WireException e) {
+            log.error("{} drops a message for supervisor '{}': {}", node, directory.supervisor(), e.getMessage());
+            return List.of();
+        }
+    }
+
+    Outbox outbox() {
+        return outbox;
+    }
+
+    void unsent(Outbox.Unsent unsent) {
+        switch (unsent.message()) {
+            case SupervisorProtocol.Adopt offer -> moves.unsent(unsent.server(), offer);
+            case SupervisorProtocol.Replicate request -> records.unsent(request.of(), unsent);
+            default ->
+                log.error(
+                        "{} cannot replicate a change in supervisor '{}': {}",
+                        node,
+                        directory.supervisor(),
+                        unsent.cause().getMessage());
+        }
+    }
+
     /// Runs after each message and signal, since any of them may have completed a drain.
     void afterMessage() {
+        updates.finish();
         if (directory.isIntroduced() && guard.isCheckOverdue()) {
             checkQuorum();
         }
@@ -389,28 +442,6 @@ final class SupervisorState implements Moves.Context {
         } else {
             children.terminate(known.get(), from);
         }
-    }
-
-    private SupervisorStatus status() {
-        int running = 0;
-        int unsettled = 0;
-        int crashed = 0;
-        int lost = 0;
-        for (Entry entry : replica.entries()) {
-            switch (entry.state()) {
-                case RUNNING, HANDING_OVER, STOPPING -> running++;
-                case STARTING, PENDING, SUSPENDED -> unsettled++;
-                case CRASHED -> crashed++;
-                case LOST_OWNER -> lost++;
-            }
-        }
-        return new SupervisorStatus(
-                peers.count() + 1,
-                running,
-                unsettled,
-                crashed,
-                lost,
-                guard.refusal().isEmpty());
     }
 
     private void move(SupervisorProtocol.Move move) {
@@ -488,7 +519,7 @@ final class SupervisorState implements Moves.Context {
     void expired(PausedChildren.Expired expired) {
         paused.record(expired).ifPresent(entry -> {
             if (!records.isMine(entry)) {
-                hear(records.withdrawFor(entry));
+                updates.hear(records.withdrawFor(entry));
             } else if (!merges.isWaiting(entry.key())) {
                 children.passivated(entry);
             }
@@ -506,18 +537,6 @@ final class SupervisorState implements Moves.Context {
 
     Moves moves() {
         return moves;
-    }
-
-    /// Adopts a child that a reachable node hands over.
-    private void adopt(SupervisorProtocol.Adopt adopt) {
-        if (!peers.knows(adopt.from())) {
-            adoptions.refuse(adopt, "does not know its server");
-            return;
-        }
-        hear(adopt.former());
-        if (adoptions.accept(adopt, guard.refusal().isEmpty())) {
-            children.startAdopted(adopt);
-        }
     }
 
     @Override
@@ -573,7 +592,7 @@ final class SupervisorState implements Moves.Context {
     public void moved(Entry former, Entry now) {
         Set<Pid> requesters = children.moved(former);
         records.giveUp(former);
-        hear(now);
+        updates.hear(now);
         records.show(former.key());
         requesters.forEach(requester -> router.route(former.spec(), requester, 0));
     }
@@ -594,11 +613,7 @@ final class SupervisorState implements Moves.Context {
         }
     }
 
-    // ---- updates from other nodes
-
-    private Entry fromOwner(Entry entry) {
-        return specs.received(entry, Owner.of(entry));
-    }
+    // ---- nodes that join and leave
 
     private void met(Sync.Introduction introduction) {
         peers.lost(introduction).ifPresent(this::lost);
@@ -638,120 +653,6 @@ final class SupervisorState implements Moves.Context {
         }
         arrivals.expectNothingFrom(told.server().node());
     }
-
-    /// Another node has started a child that callers here wait for, or has found it running.
-    private void placed(Entry entry, boolean started) {
-        // Remove the waiting callers first. Applying the update would answer them without saying whether their
-        // request started the child.
-        Optional<PendingStarts.Request> waiting = pending.take(entry.id());
-        hear(entry);
-        Optional<Pid> running = records.running(entry.key());
-        waiting.ifPresent(request -> {
-            if (running.isPresent()) {
-                request.answer(running.get(), started);
-            } else {
-                pending.putBack(request);
-            }
-        });
-        records.ackLater(entry);
-    }
-
-    private void replicate(Token of, Sync.News update) {
-        if (peers.knows(update.server())) {
-            apply(update);
-            if (guard.requiresQuorum()) {
-                // A node that is taking over a child must learn first that the child runs here.
-                peers.flush();
-            }
-            Self.cast(update.server(), new SupervisorProtocol.Replicated(List.of(of)));
-        }
-    }
-
-    private void replicated(Token of) {
-        if (!failover.acked(of)) {
-            records.acked(of);
-        }
-    }
-
-    private void apply(Sync.News update) {
-        Pid server = update.server();
-        if (!peers.knows(server)) {
-            return;
-        }
-        update.tombstones().forEach(this::hear);
-        Set<Payload> orphans = new LinkedHashSet<>();
-        for (Entry entry : update.entries()) {
-            if (entry.isLost() || entry.claim().isOf(server.node(), server.incarnation())) {
-                hear(specs.received(entry, Owner.of(server)));
-                moves.heard(entry);
-                if (entry.isLost()) {
-                    if (!peers.hasOwnerOf(entry)) {
-                        builds.reported(entry, server);
-                        orphans.add(entry.key());
-                    }
-                }
-            }
-        }
-        failover.claim(orphans);
-        moves.advanceAfterUpdate();
-    }
-
-    private void hear(Entry told) {
-        if (adoptions.isOutdated(told)) {
-            return;
-        }
-        records.hear(told).ifPresent(change -> {
-            Entry entry = change.after().orElseThrow();
-            change.before()
-                    .filter(before -> records.isMine(before) && !records.isMine(entry))
-                    .ifPresent(mine -> giveUp(mine, entry));
-            children.settle(entry);
-            paused.heard(entry);
-        });
-        records.mine(told.key())
-                .filter(mine -> !told.yields() && records.isContested(mine.key()))
-                .ifPresent(mine -> won(mine, told));
-    }
-
-    /// Handles a conflict between two copies of a child that the local copy has won.
-    private void won(Entry mine, Entry loser) {
-        names.copyOn(mine.id(), loser.claim().owner());
-        fenced.suspect(mine);
-        if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
-            // The losing copy was running and will end. The local copy is paused, so start it.
-            children.launch(mine.key());
-        }
-    }
-
-    /// Handles a conflict between two copies of a child that another node's copy has won.
-    private void giveUp(Entry mine, Entry winner) {
-        Optional<Pid> process = mine.pid();
-        List<Ref> merged = process.map(merges::mergedBy).orElse(List.of());
-        // The node that has taken it over has counted the loss, unless it runs release 0.6 or earlier.
-        if (mine.state() == ChildState.SUSPENDED
-                && mine.isHandoff()
-                && !node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)
-                && winner.claim().takeOvers() > mine.claim().takeOvers()) {
-            children.stateLost(mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
-        }
-        children.lost(mine);
-        records.giveUp(mine);
-        process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));
-        moves.drop(mine.key());
-    }
-
-    private void hear(Tombstone tombstone) {
-        records.hear(tombstone).ifPresent(change -> {
-            change.before().filter(records::isMine).ifPresent(mine -> {
-                children.endedElsewhere(mine);
-                moves.drop(mine.key());
-            });
-            change.after().ifPresent(children::settle);
-        });
-        fenced.restart(tombstone.key());
-    }
-
-    // ---- nodes that join and leave
 
     void nodeUp(NodeUp up) {
         peers.nodeUp(up);

@@ -2,12 +2,16 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.Pid;
 import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.Requires;
 import dev.pando.core.wire.WireName;
 import dev.pando.horde.Scope;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The messages with which the servers of one supervisor replicate their records.
 sealed interface Sync {
@@ -58,7 +62,39 @@ sealed interface Sync {
     /// An update with tombstones, and records of the sender's children and of ownerless children. The initial sync
     /// sends all of them, and later updates only the changes. The receiver applies the tombstones first.
     @WireName("dev.pando.horde.Sync$News")
-    record News(Pid server, List<Entry> entries, List<Tombstone> tombstones) implements Sync {}
+    record News(Pid server, List<Entry> entries, List<Tombstone> tombstones) implements Sync {
+
+        int size() {
+            return entries.size() + tombstones.size();
+        }
+
+        /// Divides this update into parts of at most a size. All about one child stays in the same part,
+        /// so a node learns atomically that one owner has given the child up and that another has it now.
+        List<News> split(int sizeMax) {
+            if (size() <= sizeMax) {
+                return size() == 0 ? List.of() : List.of(this);
+            }
+            Map<Payload, News> byChild = new LinkedHashMap<>();
+            Function<Payload, News> empty = _ -> empty();
+            tombstones.forEach(
+                    one -> byChild.computeIfAbsent(one.key(), empty).tombstones.add(one));
+            entries.forEach(
+                    one -> byChild.computeIfAbsent(one.key(), empty).entries.add(one));
+            List<News> parts = new ArrayList<>();
+            for (News child : byChild.values()) {
+                if (parts.isEmpty() || parts.getLast().size() + child.size() > sizeMax) {
+                    parts.add(empty());
+                }
+                parts.getLast().entries.addAll(child.entries);
+                parts.getLast().tombstones.addAll(child.tombstones);
+            }
+            return parts;
+        }
+
+        private News empty() {
+            return new News(server, new ArrayList<>(), new ArrayList<>());
+        }
+    }
 
     /// Ends the initial sync: the sender has sent all its records.
     ///

@@ -15,6 +15,8 @@
 /// - [RecordStore]: changes records and publishes the changes
 /// - [ChildDirectory]: where callers on a node look children up
 /// - [Peers], [Sync]: the supervisor's servers on other nodes, and the replication messages
+/// - [InitialSync], [PeerUpdates]: send a new peer all records, and apply those of the peers
+/// - [Outbox], [BatchWriter], [BatchReader]: send messages in order, and in compact batches
 /// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
 /// - [PeerLabels]: chooses the witnesses, the peers that are asked for that confirmation
 ///
@@ -27,7 +29,7 @@
 /// - [IdleChildren]: passivates idle children
 /// - [Failover]: takes over the children of lost nodes
 /// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
-/// - [MoveFlow]: how many moves are under way
+/// - [MoveQueue], [MoveFlow]: the moves that wait, and how many are under way
 /// - [Slices]: divides work on many children
 /// - [MoveWaits]: how long a move waits for a busy child
 /// - [StateMessages]: sends a state and its kept replies within the largest message

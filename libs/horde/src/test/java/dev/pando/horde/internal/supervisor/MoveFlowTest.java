@@ -34,7 +34,7 @@ final class MoveFlowTest {
     }
 
     private int round(MoveFlow flow, int tripMillis) {
-        List<Ref> sent = fill(flow, TARGET, 10, 100_000);
+        List<Ref> sent = fill(flow, TARGET, 10, 2_000);
         now += TimeUnit.MILLISECONDS.toNanos(tripMillis);
         sent.forEach(move -> {
             flow.answered(move, now);
@@ -49,6 +49,13 @@ final class MoveFlowTest {
 
         assertThat(Stream.of(100, 100, 100, 100, 100, 500, 500).map(trip -> round(flow, trip)))
                 .containsExactly(32, 64, 128, 256, 512, 512, 32);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 32", "10000, 156", "100000, 512"})
+    void aLongBacklogStartsWithALargerWindow(int waiting, int admitted) {
+        assertThat(fill(new MoveFlow(true, BUDGET, _ -> false), TARGET, 10, waiting))
+                .hasSize(admitted);
     }
 
     @ParameterizedTest

@@ -1,0 +1,231 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Token;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Applies the records and tombstones that peers send, and their consequences for the children of this node.
+/// Confined to the server's process.
+final class PeerUpdates {
+
+    private final Node node;
+    private final Peers peers;
+    private final RecordStore records;
+    private final Specs specs;
+    private final Builds builds;
+    private final DeployCheck deployCheck;
+    private final Guard guard;
+    private final Failover failover;
+    private final PendingStarts pending;
+    private final LocalChildren children;
+    private final PausedChildren paused;
+    private final FencedChildren fenced;
+    private final ChildNames names;
+    private final Adoptions adoptions;
+    private final Moves moves;
+    private final Merges merges;
+    private final ConflictLosers losers;
+
+    /// The updates whose senders wait for a confirmation.
+    private final Map<Pid, List<Token>> applied = new LinkedHashMap<>();
+
+    private boolean mayAdvanceMoves;
+
+    PeerUpdates(
+            Node node,
+            Peers peers,
+            RecordStore records,
+            Specs specs,
+            Builds builds,
+            DeployCheck deployCheck,
+            Guard guard,
+            Failover failover,
+            PendingStarts pending,
+            LocalChildren children,
+            PausedChildren paused,
+            FencedChildren fenced,
+            ChildNames names,
+            Adoptions adoptions,
+            Moves moves,
+            Merges merges,
+            ConflictLosers losers) {
+        this.node = node;
+        this.peers = peers;
+        this.records = records;
+        this.specs = specs;
+        this.builds = builds;
+        this.deployCheck = deployCheck;
+        this.guard = guard;
+        this.failover = failover;
+        this.pending = pending;
+        this.children = children;
+        this.paused = paused;
+        this.fenced = fenced;
+        this.names = names;
+        this.adoptions = adoptions;
+        this.moves = moves;
+        this.merges = merges;
+        this.losers = losers;
+    }
+
+    Entry fromOwner(Entry entry) {
+        return specs.received(entry, Owner.of(entry));
+    }
+
+    /// Adopts a child that a reachable node hands over.
+    void adopt(SupervisorProtocol.Adopt adopt) {
+        if (!peers.knows(adopt.from())) {
+            adoptions.refuse(adopt, "does not know its server");
+            return;
+        }
+        hear(adopt.former());
+        if (adoptions.accept(adopt, guard.refusal().isEmpty())) {
+            children.startAdopted(adopt);
+        }
+    }
+
+    /// Another node has started a child that callers here wait for, or has found it running.
+    void placed(Entry entry, boolean started) {
+        // Remove the waiting callers first. Applying the update would answer them without saying whether their
+        // request started the child.
+        Optional<PendingStarts.Request> waiting = pending.take(entry.id());
+        hear(entry);
+        Optional<Pid> running = records.running(entry.key());
+        waiting.ifPresent(request -> {
+            if (running.isPresent()) {
+                request.answer(running.get(), started);
+            } else {
+                pending.putBack(request);
+            }
+        });
+        records.ackLater(entry);
+    }
+
+    void replicate(Token of, Sync.News update) {
+        if (peers.knows(update.server())) {
+            apply(update);
+            applied.computeIfAbsent(update.server(), _ -> new ArrayList<>()).add(of);
+        }
+    }
+
+    void adopted(Entry now, Token former) {
+        moves.adopted(fromOwner(now), former);
+        mayAdvanceMoves = true;
+    }
+
+    /// Does what the updates of one message or batch need only once.
+    void finish() {
+        if (mayAdvanceMoves) {
+            mayAdvanceMoves = false;
+            moves.advanceAfterUpdate();
+        }
+        if (!applied.isEmpty()) {
+            if (guard.requiresQuorum()) {
+                // A node that is taking over a child must learn first that the child runs here.
+                peers.flush();
+            }
+            applied.forEach((server, tokens) -> peers.outbox().send(server, new SupervisorProtocol.Replicated(tokens)));
+            applied.clear();
+            peers.outbox().flush();
+        }
+    }
+
+    void replicated(Token of) {
+        if (!failover.acked(of)) {
+            records.acked(of);
+        }
+    }
+
+    void apply(Sync.News update) {
+        Pid server = update.server();
+        if (!peers.knows(server)) {
+            return;
+        }
+        update.tombstones().forEach(this::hear);
+        Set<Payload> orphans = new LinkedHashSet<>();
+        for (Entry entry : update.entries()) {
+            if (entry.isLost() || entry.claim().isOf(server.node(), server.incarnation())) {
+                hear(specs.received(entry, Owner.of(server)));
+                moves.heard(entry);
+                if (entry.isLost()) {
+                    if (!peers.hasOwnerOf(entry)) {
+                        builds.reported(entry, server);
+                        orphans.add(entry.key());
+                    }
+                }
+            }
+        }
+        failover.claim(orphans);
+        mayAdvanceMoves = true;
+    }
+
+    void hear(Entry told) {
+        if (adoptions.isOutdated(told)) {
+            return;
+        }
+        Replica.Change change = records.hear(told).orElse(null);
+        if (change != null) {
+            Entry before = change.before().orElse(null);
+            Entry entry = change.after().orElseThrow();
+            if (before != null && records.isMine(before) && !records.isMine(entry)) {
+                giveUp(before, entry);
+            }
+            children.settle(entry);
+            paused.heard(entry);
+            deployCheck.heard(change);
+        }
+        if (!told.yields() && records.isContested(told.key())) {
+            records.mine(told.key()).ifPresent(mine -> won(mine, told));
+        }
+    }
+
+    /// Handles a conflict between two copies of a child that the local copy has won.
+    private void won(Entry mine, Entry loser) {
+        names.copyOn(mine.id(), loser.claim().owner());
+        fenced.suspect(mine);
+        if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
+            // The losing copy was running and will end. The local copy is paused, so start it.
+            children.launch(mine.key());
+        }
+    }
+
+    /// Handles a conflict between two copies of a child that another node's copy has won.
+    private void giveUp(Entry mine, Entry winner) {
+        Optional<Pid> process = mine.pid();
+        List<Ref> merged = process.map(merges::mergedBy).orElse(List.of());
+        // The node that has taken it over has counted the loss, unless it runs release 0.6 or earlier.
+        if (mine.state() == ChildState.SUSPENDED
+                && mine.isHandoff()
+                && !node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)
+                && winner.claim().takeOvers() > mine.claim().takeOvers()) {
+            children.stateLost(mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
+        }
+        children.lost(mine);
+        records.giveUp(mine);
+        process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));
+        moves.drop(mine.key());
+    }
+
+    void hear(Tombstone tombstone) {
+        records.hear(tombstone).ifPresent(change -> {
+            change.before().filter(records::isMine).ifPresent(mine -> {
+                children.endedElsewhere(mine);
+                moves.drop(mine.key());
+            });
+            change.after().ifPresent(children::settle);
+        });
+        fenced.restart(tombstone.key());
+    }
+}

@@ -1,0 +1,112 @@
+package dev.pando.horde;
+
+import static dev.pando.horde.CounterNode.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.cluster.internal.ClusterAccess;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Node;
+import dev.pando.core.Protocols;
+import dev.pando.core.Resources;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.core.wire.Feature;
+import dev.pando.testkit.Simulation;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Workers start, move and replicate in batches, and one by one with a node that reads none.
+@Tag("slow")
+final class WorkerBatchesTest {
+
+    private final Simulation simulation = Simulation.of(1);
+    private int nodes;
+    private long bytes;
+
+    @AfterEach
+    void close() {
+        simulation.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 65536", "true, true, 4096", "true, false, 4096", "false, true, 65536"})
+    void aDrainKeepsAllStatesWhateverTheReleasesAndTheLargestMessage(
+            boolean oldBatches, boolean nextBatches, int messageBytes) {
+        DistributedSupervisor old = start(oldBatches, messageBytes);
+        addToAll(old, 600);
+        DistributedSupervisor next = start(nextBatches, messageBytes);
+        simulation.runFor(Duration.ofSeconds(3));
+
+        drain(old);
+
+        assertThat(addToAll(next, 600)).containsOnly(2);
+    }
+
+    @Test
+    void aNodeThatJoinsDuringADrainLearnsOfAllWorkersAndStartsNoSecondCopy() {
+        int workers = 5_000;
+        DistributedSupervisor old = start(true, 65_536);
+        addToAll(old, workers);
+        start(true, 65_536);
+        simulation.runFor(Duration.ofSeconds(3));
+        var _ = old.node().host().scheduler().start("drain", () -> old.drain(TIMEOUT));
+
+        DistributedSupervisor late = start(true, 65_536);
+        assertThat(simulation.until(() -> !late.children().isEmpty(), TIMEOUT)).isTrue();
+
+        assertThat(addToAll(late, workers)).containsOnly(2);
+    }
+
+    @Test
+    void batchesSaveMoreThanHalfOfTheBytesOfAMove() {
+        DistributedSupervisor first = start(true, 65_536);
+        addToAll(first, 600);
+        simulation.tap((_, _, frame) -> bytes += frame.length);
+        DistributedSupervisor second = start(true, 65_536);
+        simulation.runFor(Duration.ofSeconds(3));
+        long batched = drain(first);
+        simulation.crash("n1");
+        start(false, 65_536);
+        simulation.runFor(Duration.ofSeconds(30));
+
+        assertThat(drain(second)).isGreaterThan(2 * batched);
+    }
+
+    private DistributedSupervisor start(boolean readsBatches, int messageBytes) {
+        Node node = simulation.start("n" + ++nodes, Protocols.of(CounterNode.Counter.class), Resources.none());
+        Cluster cluster = simulation.join(
+                node, readsBatches ? Feature.all() : EnumSet.complementOf(EnumSet.of(Feature.WORKER_BATCHES)));
+        ClusterAccess.limitMessages(cluster, messageBytes);
+        var counters = DistributedSupervisor.of(
+                cluster, "counters", CounterNode.DEFAULTS, id -> ChildSpec.of(id, new CounterNode.Counter()));
+        simulation.run(node, () -> node.start(Supervisor.of(Strategy.ONE_FOR_ONE, counters)));
+        return counters;
+    }
+
+    /// Calls the youngest worker first, whose record a new node gets last.
+    private List<Integer> addToAll(DistributedSupervisor counters, int workers) {
+        boolean exist = !counters.children().isEmpty();
+        return simulation.call(
+                counters.node(),
+                () -> IntStream.range(0, workers)
+                        .map(i -> exist ? workers - 1 - i : i)
+                        .mapToObj(i -> counters.router().call("donation_" + i, new CounterNode.Add(1), TIMEOUT))
+                        .toList());
+    }
+
+    /// Returns the bytes that all nodes have sent for it.
+    private long drain(DistributedSupervisor counters) {
+        bytes = 0;
+        assertThat(simulation.call(counters.node(), () -> counters.drain(TIMEOUT)))
+                .isZero();
+        return bytes;
+    }
+}
