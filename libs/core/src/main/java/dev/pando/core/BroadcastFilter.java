@@ -130,6 +130,9 @@ final class BroadcastFilter {
 
     /// The highest number that the server has seen of each recent source.
     Map<Long, Long> export() {
+        if (marks.isEmpty()) {
+            return Map.of();
+        }
         forgetSilentSources(now());
         Map<Long, Long> numbers = new LinkedHashMap<>();
         marks.forEach((source, mark) -> numbers.put(source, mark.number()));

@@ -57,8 +57,7 @@ public final class HybridClock {
 
     /// The next timestamp. It is higher than all timestamps that this clock has issued or observed.
     public long next() {
-        long wall = stamp(clock.now());
-        return last.updateAndGet(before -> Math.max(before + 1, wall));
+        return last.accumulateAndGet(stamp(clock.now()), (before, wall) -> Math.max(before + 1, wall));
     }
 
     /// Returns a timestamp that is higher than the given timestamp of another node, however far ahead that node's

@@ -8,6 +8,7 @@ import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
@@ -143,6 +144,10 @@ final class Adoptions {
         take(running.key()).ifPresent(adoption -> {
             if (adoption.hasState()) {
                 restores.succeeded(adoption.former());
+            }
+            // An earlier release ignores the answer to a move that it has aborted.
+            if (node.understands(adoption.from().node(), Feature.WORKER_BATCHES)) {
+                peers.answered(running.key(), adoption.from());
             }
             peers.outbox()
                     .send(

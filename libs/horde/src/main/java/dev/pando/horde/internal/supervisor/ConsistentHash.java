@@ -65,12 +65,21 @@ public record ConsistentHash() implements Placement {
         return candidates.stream().map(candidate -> new Weighed(weight(key, candidate.node()), candidate));
     }
 
-    private static long weight(long key, Object candidate) {
+    /// The weight of the node's name as text, without building that text.
+    private static long weight(long key, NodeName node) {
+        return mix(key ^ mix(fnv1a((fnv1a(node.name()) ^ '@') * FNV_PRIME, node.host())));
+    }
+
+    private static long weight(long key, Pid candidate) {
         return mix(key ^ mix(fnv1a(candidate.toString())));
     }
 
     private static long fnv1a(String text) {
-        long hash = FNV_OFFSET;
+        return fnv1a(FNV_OFFSET, text);
+    }
+
+    private static long fnv1a(long prefix, String text) {
+        long hash = prefix;
         for (byte next : text.getBytes(StandardCharsets.UTF_8)) {
             hash = (hash ^ (next & 0xFF)) * FNV_PRIME;
         }

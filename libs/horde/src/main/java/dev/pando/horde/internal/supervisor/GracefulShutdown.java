@@ -7,6 +7,7 @@ import dev.pando.core.From;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
+import dev.pando.core.Passivation;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.horde.ChildState;
@@ -205,7 +206,7 @@ final class GracefulShutdown {
         countLostStates();
         confirmRecords();
         children.stopProcesses();
-        awaitReleased();
+        awaitForwarding(node, moves.takeReleased());
         records.mine().stream()
                 .filter(entry -> entry.isTemporary() && entry.state() != ChildState.HANDING_OVER)
                 .forEach(entry -> children.end(entry.key()));
@@ -239,10 +240,15 @@ final class GracefulShutdown {
 
     /// Waits until the processes that have moved have run `terminate` and forwarded their mailboxes, because the node
     /// is about to kill them. Each one refuses this call afterwards.
-    private void awaitReleased() {
-        List<Pid> released = moves.takeReleased();
-        if (!released.isEmpty()) {
-            var _ = node.multiCall(released, new SupervisorProtocol.CatchUp(), ChildSpec.SHUTDOWN);
+    static void awaitForwarding(Node node, List<Pid> released) {
+        List<Pid> busy = new ArrayList<>();
+        for (Pid pid : released) {
+            if (node.isAlive(pid) && Passivation.handled(node, pid).isEmpty()) {
+                busy.add(pid);
+            }
+        }
+        if (!busy.isEmpty()) {
+            var _ = node.multiCall(busy, new SupervisorProtocol.CatchUp(), ChildSpec.SHUTDOWN);
         }
     }
 

@@ -347,6 +347,7 @@ final class LocalChildren {
         for (Pid requester : List.copyOf(local.requesters)) {
             if (records.mayKnow(requester, running)) {
                 local.requesters.remove(requester);
+                records.answered(running.key(), requester);
                 pending.answer(
                         requester,
                         running,

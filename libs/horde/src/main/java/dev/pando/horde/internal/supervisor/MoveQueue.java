@@ -146,7 +146,8 @@ final class MoveQueue {
                 return server;
             }
         }
-        return context.elsewhere(child.spec(), Set.of()).flatMap(context::server);
+        Optional<NodeName> chosen = context.elsewhere(child.spec(), Set.of());
+        return chosen.isPresent() ? context.server(chosen.get()) : Optional.empty();
     }
 
     /// Whether a child can move: it is running, or waits for a restart.

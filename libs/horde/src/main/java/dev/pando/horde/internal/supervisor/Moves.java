@@ -23,6 +23,7 @@ import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.Move.Phase;
 import dev.pando.horde.internal.supervisor.MoveQueue.Wish;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,56 +140,6 @@ final class Moves {
     private final List<Pid> released = new ArrayList<>();
 
     private long steps;
-
-    private enum Phase {
-        /// The child is asked for its state, and then handles no more messages.
-        SUSPENDING,
-        /// The child stops here first, because it has no state to move.
-        STOPPING,
-        /// The other node is asked to start it.
-        ADOPTING
-    }
-
-    private static final class Move {
-        final Payload key;
-        final Token token;
-        final Optional<Pid> pid;
-        final long begunNanos;
-        final Ref suspension;
-        Wish wish;
-        /// The server that is asked to adopt the child.
-        Pid target;
-        /// The nodes that have refused the child in this round.
-        final Set<NodeName> refusedBy = new HashSet<>();
-        /// The nodes on which the child did not start.
-        final Set<NodeName> failedOn = new LinkedHashSet<>();
-
-        int rounds;
-        int exportRefusals;
-        Export.Turn turn = Export.Turn.AFTER_MAILBOX;
-        /// Whether the child will be asked again. It may refuse one request twice.
-        boolean isRetryScheduled;
-        /// Whether the child has refused since the move's timeout was set, and so does not hang.
-        boolean hasAnswered;
-
-        Phase phase;
-        /// Identifies the current phase, so that late messages from an earlier phase are ignored.
-        long step;
-        Optional<Inheritance> inheritance = Optional.empty();
-        /// Whether the child's process has ended during the move.
-        boolean ended;
-
-        Move(Entry entry, Pid target, Wish wish, long begunNanos, Ref suspension, Phase phase) {
-            this.wish = wish;
-            this.begunNanos = begunNanos;
-            this.suspension = suspension;
-            this.key = entry.key();
-            this.target = target;
-            this.token = entry.claim().token();
-            this.pid = entry.pid();
-            this.phase = phase;
-        }
-    }
 
     Moves(
             Node node,
@@ -551,7 +501,7 @@ final class Moves {
     }
 
     private void send(Entry entry, Move move) {
-        if (context.server(move.target.node()).filter(move.target::equals).isEmpty()) {
+        if (!move.target.equals(context.server(move.target.node()).orElse(null))) {
             refused(move, new ExitReason.NoConnection(move.target.node()));
             return;
         }
@@ -605,11 +555,11 @@ final class Moves {
     /// The ids of all states that the child includes when it starts on the target, with the exported one. They
     /// prevent a double merge: if another copy wins meanwhile, this node also sends that copy the exported state.
     private List<Ref> merged(Move move) {
-        List<Ref> merged = new ArrayList<>();
-        if (hasState(move)) {
-            move.pid.ifPresent(pid -> merged.addAll(context.mergedBy(pid)));
-            merged.add(move.suspension);
+        if (!hasState(move)) {
+            return List.of();
         }
+        List<Ref> merged = new ArrayList<>(move.pid.isPresent() ? context.mergedBy(move.pid.get()) : List.of());
+        merged.add(move.suspension);
         return merged;
     }
 
@@ -635,21 +585,28 @@ final class Moves {
     }
 
     /// Completes a move. Call [#advance] afterwards, once for a whole batch.
-    void adopted(Entry now, Token former) {
-        Move move = adopting((String) now.key().value(), former);
-        if (move != null) {
-            heard(now);
-            reportRestored(move, now);
-            close(move);
-            context.mine(move.key).ifPresent(entry -> context.moved(entry, now));
-            move.pid.filter(_ -> !move.ended).ifPresent(pid -> {
-                HandOver.release(node, pid, move.suspension, now.pid().orElseThrow());
-                if (context.isLeaving()) {
-                    released.add(pid);
-                }
-            });
-            queue.done(move.key);
+    ///
+    /// @return `false` if the move was aborted
+    boolean adopted(Entry now, Token former) {
+        Move move = adopting(now.id(), former);
+        Entry mine = context.mine(now.key()).orElse(null);
+        if (move == null) {
+            return false;
         }
+        flow.answered(move.suspension, now());
+        reportRestored(move, now);
+        close(move);
+        if (mine != null) {
+            context.moved(mine, now);
+        }
+        if (move.pid.isPresent() && !move.ended) {
+            HandOver.release(node, move.pid.get(), move.suspension, now.pid().orElseThrow());
+            if (context.isLeaving()) {
+                released.add(move.pid.get());
+            }
+        }
+        queue.done(move.key);
+        return true;
     }
 
     private void reportRestored(Move move, Entry now) {

@@ -121,7 +121,10 @@ final class PeerUpdates {
     }
 
     void adopted(Entry now, Token former) {
-        moves.adopted(fromOwner(now), former);
+        Entry theirs = fromOwner(now);
+        if (!moves.adopted(theirs, former) && peers.hasOwnerOf(theirs)) {
+            hear(theirs);
+        }
         mayAdvanceMoves = true;
     }
 

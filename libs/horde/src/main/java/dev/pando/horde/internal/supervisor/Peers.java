@@ -25,7 +25,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +41,7 @@ final class Peers {
     /// The most records and tombstones in one update.
     static final int UPDATE_SIZE_MAX = 1_000;
 
+    private static final int MANY_CHANGES = 64;
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SHUTDOWN_RETENTION = Duration.ofMinutes(10);
     /// How long after its first peer a joining server expects to meet the others.
@@ -62,8 +62,10 @@ final class Peers {
     /// The claims whose children the peers must not see running yet; see [#withhold].
     private final Set<Token> withheld = new HashSet<>();
 
-    private Set<Payload> changed = new LinkedHashSet<>();
-    private Map<Tombstone.Grave, Tombstone> removed = new LinkedHashMap<>();
+    /// The changed children, each with the peer that has got the change in an answer.
+    private Map<Payload, Optional<Pid>> changed = new LinkedHashMap<>();
+
+    private List<Tombstone> removed = new ArrayList<>();
     /// Caches the results of [#with] until a node joins or leaves.
     private final Map<List<String>, List<NodeName>> able = new LinkedHashMap<>();
     /// The nodes that were connected when this server started and have not sent all their records yet.
@@ -420,9 +422,12 @@ final class Peers {
     /// The nodes that take children and have all the given resources, this one included, in order of their
     /// names.
     List<NodeName> with(List<String> resources) {
-        return able.computeIfAbsent(
-                resources,
-                _ -> find(resources, server -> server.equals(Self.pid()) ? !leaving : !left.contains(server)));
+        List<NodeName> known = able.get(resources);
+        return known != null
+                ? known
+                : able.computeIfAbsent(
+                        resources,
+                        _ -> find(resources, server -> server.equals(Self.pid()) ? !leaving : !left.contains(server)));
     }
 
     private List<NodeName> find(List<String> resources, Predicate<Pid> takesChildren) {
@@ -441,17 +446,22 @@ final class Peers {
 
     /// Notes that this node has changed an entry, for the next [#flush].
     void changed(Payload key) {
-        changed.add(key);
+        changed.put(key, Optional.empty());
+    }
+
+    /// Notes that a peer was sent the present record of a child, and needs no update.
+    void answered(Payload key, Pid server) {
+        changed.replace(key, Optional.of(server));
     }
 
     boolean hasChanged(Payload key) {
-        return changed.contains(key);
+        return changed.containsKey(key);
     }
 
     /// Notes that this node has given up a child, for the next [#flush].
     void removed(Tombstone tombstone) {
         changed.remove(tombstone.key());
-        removed.put(tombstone.grave(), tombstone);
+        removed.add(tombstone);
     }
 
     /// Reports a child as starting until [#release]. A peer that saw it running would answer its callers, and the
@@ -478,28 +488,57 @@ final class Peers {
 
     /// Sends the pending changes to the peers.
     void flush() {
-        if (!changed.isEmpty() || !removed.isEmpty()) {
-            List<Entry> entries = new ArrayList<>(changed.size());
-            for (Payload key : changed) {
-                Entry entry = replica.get(key).orElse(null);
-                if (entry != null) {
-                    entries.add(mentionable(entry));
-                }
-            }
-            List<Tombstone> tombstones = List.copyOf(removed.values());
-            servers().forEach(server -> send(server, withoutChildrenOf(server, entries), tombstones));
-            // New ones, because `clear` takes as long as their largest size.
-            changed = new LinkedHashSet<>();
-            removed = new LinkedHashMap<>();
-        }
-        outbox.flush();
+        var _ = flush(Long.MAX_VALUE);
     }
 
-    /// A server needs no report that its own children exist.
-    private List<Entry> withoutChildrenOf(Pid server, List<Entry> entries) {
-        List<Entry> others = new ArrayList<>(entries);
-        others.removeIf(entry -> entry.claim().isOf(server.node(), server.incarnation()) && hasOwnerOf(entry));
-        return others;
+    /// As [#flush()]. But among many changes, a child that has arrived after a timestamp and is still starting waits
+    /// for the next update, by when it probably runs.
+    ///
+    /// @return whether a change is left
+    boolean flush(long arrivedAfter) {
+        if (!changed.isEmpty() || !removed.isEmpty()) {
+            Map<Payload, Optional<Pid>> due = changed;
+            List<Tombstone> tombstones = removed;
+            // New ones, because `clear` takes as long as their largest size.
+            changed = new LinkedHashMap<>();
+            removed = new ArrayList<>();
+            boolean mayWait = due.size() >= MANY_CHANGES && tombstones.isEmpty();
+            List<Change> changes = new ArrayList<>(due.size());
+            due.forEach((key, informed) -> {
+                Entry entry = replica.get(key).orElse(null);
+                if (entry != null && mayWait && isArriving(entry, arrivedAfter)) {
+                    changed(key);
+                } else if (entry != null) {
+                    // A server needs no report that its own children exist.
+                    changes.add(new Change(
+                            mentionable(entry),
+                            entry.claim().owner().equals(node.name()) || !hasOwnerOf(entry)
+                                    ? informed
+                                    : on(entry.claim().owner())));
+                }
+            });
+            servers().forEach(server -> send(server, newTo(server, changes), tombstones));
+        }
+        outbox.flush();
+        return !changed.isEmpty();
+    }
+
+    private record Change(Entry entry, Optional<Pid> informed) {}
+
+    private static boolean isArriving(Entry entry, long after) {
+        return entry.state() == ChildState.STARTING
+                && entry.claim().isHandedOver()
+                && entry.claim().token().stamp() > after;
+    }
+
+    private static List<Entry> newTo(Pid server, List<Change> changes) {
+        List<Entry> entries = new ArrayList<>();
+        for (Change change : changes) {
+            if (!server.equals(change.informed().orElse(null))) {
+                entries.add(change.entry());
+            }
+        }
+        return entries;
     }
 
     /// The form in which this node may send a record. For a child of another node, it may only report that the

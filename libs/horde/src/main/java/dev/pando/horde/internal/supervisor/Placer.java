@@ -117,7 +117,8 @@ final class Placer {
             others = candidates(
                     spec, other -> !without.contains(other.node()) && specs.canRun(other, spec, Owner.of(Self.pid())));
         }
-        return place(spec, others, Absence.FOREVER).filter(chosen -> !chosen.equals(node.name()));
+        Optional<NodeName> chosen = place(spec, others, Absence.FOREVER);
+        return node.name().equals(chosen.orElse(null)) ? Optional.empty() : chosen;
     }
 
     /// Whether placement would now choose another node for a child that runs here.

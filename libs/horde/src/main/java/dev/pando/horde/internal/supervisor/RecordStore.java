@@ -36,6 +36,7 @@ final class RecordStore {
     private boolean flushing;
 
     private long flushedNanos;
+    private long flushedStamp;
 
     /// @param isVoter whether this node is a voter of the supervisor's quorum
     RecordStore(Node node, Replica replica, Peers peers, ChildDirectory directory, boolean isVoter) {
@@ -309,7 +310,10 @@ final class RecordStore {
         flushing = false;
         flushedNanos = node.host().clock().nanos();
         acks.sendAcks();
-        peers.flush();
+        if (peers.flush(flushedStamp)) {
+            flushLater();
+        }
+        flushedStamp = node.hybridClock().highest();
     }
 
     /// Runs an action once another node has confirmed a child that this node has claimed; at once if there is no
@@ -338,6 +342,11 @@ final class RecordStore {
         peers.flush();
         acks.expect(end.at(), peers.update(List.of(), List.of(end)), known);
         acks.ask(end.at());
+    }
+
+    /// See [Peers#answered].
+    void answered(Payload key, Pid server) {
+        peers.answered(key, server);
     }
 
     /// Confirms a child's record to its owner with the next batch.

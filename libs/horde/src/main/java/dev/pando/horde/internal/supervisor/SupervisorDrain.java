@@ -1,7 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.cluster.Cluster;
-import dev.pando.core.ChildSpec;
 import dev.pando.core.Dest;
 import dev.pando.core.Down;
 import dev.pando.core.Name;
@@ -100,7 +99,7 @@ public final class SupervisorDrain implements NodeDrain.Part {
         Set<Dest> responsive = node.multiCall(drained.peers(), catchUp, GracefulShutdown.CONFIRM_TIMEOUT)
                 .replies()
                 .keySet();
-        var _ = node.multiCall(drained.released(), catchUp, ChildSpec.SHUTDOWN);
+        GracefulShutdown.awaitForwarding(node, drained.released());
         var _ = node.multiCall(responsive, catchUp, GracefulShutdown.CONFIRM_TIMEOUT);
     }
 

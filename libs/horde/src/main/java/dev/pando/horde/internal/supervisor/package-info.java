@@ -28,7 +28,7 @@
 /// - [LostStates], [LossLedger]: count each lost state once, and replicate the counts
 /// - [IdleChildren]: passivates idle children
 /// - [Failover]: takes over the children of lost nodes
-/// - [Moves], [Adoptions]: hand children over to other nodes, and take theirs
+/// - [Moves], [Move], [Adoptions]: hand children over to other nodes, and take theirs
 /// - [MoveQueue], [MoveFlow]: the moves that wait, and how many are under way
 /// - [Slices]: divides work on many children
 /// - [MoveWaits]: how long a move waits for a busy child
