@@ -15,6 +15,8 @@ import dev.pando.bench.entities.EntitiesReport;
 import dev.pando.bench.measure.Effort;
 import dev.pando.bench.measure.Suite;
 import dev.pando.bench.measure.Work;
+import dev.pando.bench.restart.MovesBench;
+import dev.pando.bench.restart.MovesReport;
 import dev.pando.bench.restart.RestartBench;
 import dev.pando.bench.restart.RestartReport;
 import dev.pando.bench.service.ServiceReport;
@@ -208,6 +210,25 @@ public final class BenchCommand implements Subcommand, Callable<Integer> {
     int restart(@Mixin RestartOptions options) throws Exception {
         return orFailure(() -> {
             RestartReport report = RestartBench.run(options.kinds(), options.settings(), this::progress);
+            return print(options, report, report.text(), report.passes());
+        });
+    }
+
+    @Command(
+            description = "Measures the first calls to many workers on three nodes, and their moves when a node leaves,"
+                    + " beside Pekko's Cluster Sharding. Exits with 1 when Pando fails a call or loses a state.")
+    int moves(
+            @Mixin CandidateOptions options,
+            @Option(
+                            names = "--workers",
+                            paramLabel = "N",
+                            defaultValue = "100000",
+                            description = "How many workers. Default: 100000.")
+                    int workers)
+            throws Exception {
+        atLeast("--workers", workers, 100);
+        return orFailure(() -> {
+            MovesReport report = MovesBench.run(options.candidates(), workers, this::progress);
             return print(options, report, report.text(), report.passes());
         });
     }

@@ -4,13 +4,14 @@ import static dev.pando.bench.command.BenchCommand.atLeast;
 
 import dev.pando.bench.restart.RestartBench.Kind;
 import dev.pando.bench.restart.RestartBench.Settings;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /// The options of `pando bench restart`.
-final class RestartOptions extends BenchCommand.Format {
+final class RestartOptions extends CandidateOptions {
     @Option(names = "--only", paramLabel = "KIND", split = ",", description = "Measures only workers or entities.")
     private List<String> only = new ArrayList<>();
 
@@ -32,18 +33,15 @@ final class RestartOptions extends BenchCommand.Format {
             description = "The pause after each new node is ready. Default: ${DEFAULT-VALUE}.")
     private int seconds = (int) Settings.DEFAULT.pause().toSeconds();
 
-    @Option(names = "--no-peers", description = "Measures only Pando.")
-    private boolean alone;
-
     List<Kind> kinds() {
         return SuiteOptions.select(only, List.of(Kind.values()));
     }
 
-    Settings settings() {
+    Settings settings() throws IOException {
         return new Settings(
                 atLeast("--counters", counters, 1),
                 atLeast("--per-second", perSecond, 1),
                 Duration.ofSeconds(atLeast("--seconds", seconds, 1)),
-                !alone);
+                candidates());
     }
 }

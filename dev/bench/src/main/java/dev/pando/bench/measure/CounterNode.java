@@ -10,6 +10,9 @@ public interface CounterNode extends AutoCloseable {
     /// Adds 1 to a counter on any node, and returns its new value.
     long increment(String id);
 
+    /// How many counters have started on this node without a state in memory.
+    long created();
+
     @Override
     void close();
 }

@@ -3,6 +3,7 @@ package dev.pando.bench.pekko;
 import dev.pando.bench.child.NodePorts;
 import dev.pando.bench.measure.CounterNode;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -31,6 +32,7 @@ public final class PekkoCounters implements CounterNode {
 
     private final PekkoActors actors;
     private final ClusterSharding sharding;
+    private final LongAdder created = new LongAdder();
 
     /// Joins, and waits until the cluster has so many members.
     ///
@@ -43,8 +45,10 @@ public final class PekkoCounters implements CounterNode {
         actors = PekkoClusterNode.actors(
                 index, ports, seeds + TUNED + url.map(PekkoStates::config).orElse(""));
         sharding = ClusterSharding.get(actors.system());
-        sharding.init(Entity.of(
-                COUNTER, entity -> url.isPresent() ? new PekkoStates.Account(entity.getEntityId()) : inMemory(0)));
+        sharding.init(Entity.of(COUNTER, entity -> {
+            created.increment();
+            return url.isPresent() ? new PekkoStates.Account(entity.getEntityId()) : inMemory(0);
+        }));
         PekkoClusterNode.await(actors, members);
     }
 
@@ -62,6 +66,11 @@ public final class PekkoCounters implements CounterNode {
                 .toCompletableFuture()
                 .join()
                 .number();
+    }
+
+    @Override
+    public long created() {
+        return created.sum();
     }
 
     /// Waits for the whole coordinated shutdown, which hands over the shards and the coordinator.

@@ -7,19 +7,22 @@ import dev.pando.bench.measure.Unit;
 import dev.pando.bench.measure.Waits;
 import dev.pando.testkit.FreePorts;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The nodes of one contender behind a load balancer. Only [#increment] is thread-safe.
+/// The nodes of one candidate behind a load balancer. Only [#increment] is thread-safe.
 final class Deployment implements AutoCloseable {
     static final int NODES = 3;
 
     private record Instance(CounterJvm jvm, MeasuredProcess process, AtomicInteger openCalls) {}
 
-    private final boolean isPekko;
+    private final Candidate candidate;
     private final Optional<String> url;
+    private final String heap;
+    private final Optional<Duration> drain;
     private final NodePorts ports = new NodePorts(FreePorts.take(2 * NODES));
     private final FarNodes processes = new FarNodes();
 
@@ -29,27 +32,40 @@ final class Deployment implements AutoCloseable {
     private int started;
     private int calls;
 
-    Deployment(boolean isPekko, Optional<String> url) {
-        this.isPekko = isPekko;
+    Deployment(Candidate candidate, Optional<String> url, String heap, Optional<Duration> drain) {
+        this.candidate = candidate;
         this.url = url;
+        this.heap = heap;
+        this.drain = drain;
     }
 
     void startNode() throws IOException {
         int index = started++;
         int seed = ready.isEmpty() ? index : ready.getFirst().jvm().index();
         var jvm = new CounterJvm(
-                isPekko,
+                candidate.isPekko(),
                 url,
+                drain.map(Duration::toSeconds),
                 index,
                 ports,
                 seed,
                 ready.size() + 1,
                 FreePorts.take(1).getFirst());
-        MeasuredProcess process = MeasuredProcess.ready(jvm.command("-Xmx512m"));
+        MeasuredProcess process = MeasuredProcess.ready(candidate.command(jvm.command(heap)));
         processes.add(process);
         synchronized (this) {
             ready.add(new Instance(jvm, process, new AtomicInteger()));
         }
+    }
+
+    /// The node at a position, which is 0 for the oldest.
+    synchronized CounterJvm node(int position) {
+        return ready.get(position).jvm();
+    }
+
+    /// The usage of all JVMs, none of which may have ended.
+    Usage usage() throws IOException {
+        return Usage.of(processes.handles());
     }
 
     /// Takes a node out of the balancer, waits for its calls, and returns the milliseconds of its graceful shutdown.

@@ -6,14 +6,19 @@ import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.bench.measure.CounterNode;
 import dev.pando.core.Step;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Counters as entities, with default options.
 final class PandoEntities implements CounterNode {
+    /// A JVM has one node.
+    private static final LongAdder CREATED = new LongAdder();
+
     record Counter(String id) implements Entity<Counter.Increment, Long> {
         record Increment() implements Ask<Counter, Long> {}
 
         @Override
         public Long init() {
+            CREATED.increment();
             return 0L;
         }
 
@@ -34,6 +39,11 @@ final class PandoEntities implements CounterNode {
     @Override
     public long increment(String id) {
         return pando.call(new Counter(id), new Counter.Increment(), CALL_TIMEOUT);
+    }
+
+    @Override
+    public long created() {
+        return CREATED.sum();
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.pando.bench.restart;
 
+import dev.pando.bench.child.MeasuredProcess;
 import dev.pando.bench.child.NodePorts;
 import dev.pando.bench.measure.CounterNode;
-import dev.pando.bench.measure.Waits;
 import dev.pando.bench.node.PandoMember;
 import dev.pando.core.Call;
 import dev.pando.core.ChildSpec;
@@ -17,14 +17,21 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.horde.Router;
 import dev.pando.horde.SupervisorOptions;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 
-/// Counters as distributed workers, with default options.
+/// Counters as distributed workers, with default options except for the time of a drain.
 final class PandoWorkers implements CounterNode {
+    /// A JVM has one node.
+    private static final LongAdder CREATED = new LongAdder();
+
     record Counter() implements GenServer<Counter.Increment, Long>, Handoff.AsIs<Long> {
         record Increment() implements Call<Long> {}
 
         @Override
         public Long init() {
+            CREATED.increment();
             return 0L;
         }
 
@@ -38,12 +45,13 @@ final class PandoWorkers implements CounterNode {
     private final Pid tree;
     private final Router<String> router;
 
-    PandoWorkers(int index, NodePorts ports, int members) {
+    PandoWorkers(int index, NodePorts ports, int members, Optional<Duration> drain) {
         member = PandoMember.of(PandoMember.name(index), index, ports, Protocols.of(Counter.class));
+        var options = SupervisorOptions.of(Placement.consistentHash());
         var counters = DistributedSupervisor.of(
                 member.cluster(),
                 "counters",
-                SupervisorOptions.of(Placement.consistentHash()),
+                drain.map(options::drain).orElse(options),
                 id -> ChildSpec.of(id, new Counter()));
         tree = member.node().start(Supervisor.of(Strategy.REST_FOR_ONE, member.cluster(), counters));
         router = counters.router();
@@ -56,9 +64,14 @@ final class PandoWorkers implements CounterNode {
     }
 
     @Override
+    public long created() {
+        return CREATED.sum();
+    }
+
+    @Override
     public void close() {
         try (member) {
-            var _ = member.node().stop(tree, Waits.LIMIT);
+            var _ = member.node().stop(tree, MeasuredProcess.LIMIT);
         }
     }
 }

@@ -42,8 +42,9 @@ public final class RestartBench {
     /// The load and the pace of a restart.
     ///
     /// @param pause after each new node is ready. The warm-up is as long, and the quiet phase twice as long
-    public record Settings(int counters, int perSecond, Duration pause, boolean hasPeer) {
-        public static final Settings DEFAULT = new Settings(3_000, 100, Duration.ofSeconds(10), true);
+    public record Settings(int counters, int perSecond, Duration pause, List<Candidate> candidates) {
+        public static final Settings DEFAULT =
+                new Settings(3_000, 100, Duration.ofSeconds(10), List.of(Candidate.PANDO, Candidate.PEKKO));
     }
 
     private final Settings settings;
@@ -57,17 +58,17 @@ public final class RestartBench {
         this.confirmed = new AtomicLongArray(settings.counters());
     }
 
-    /// Measures Pando, and then Pekko, for each kind.
+    /// Measures the candidates one after another, for each kind.
     public static RestartReport run(List<Kind> kinds, Settings settings, Consumer<String> log) throws Exception {
         List<Line> lines = new ArrayList<>();
         for (Kind kind : kinds) {
-            for (boolean isPekko : settings.hasPeer() ? List.of(false, true) : List.of(false)) {
+            for (Candidate candidate : settings.candidates()) {
                 lines.add(
                         kind == Kind.WORKERS
-                                ? measure(kind, isPekko, Optional.empty(), settings, log)
+                                ? measure(kind, candidate, Optional.empty(), settings, log)
                                 : TemporaryPostgres.use(CONNECTIONS, url -> {
                                     Sql.execute(url, PekkoStates.schema(url));
-                                    return measure(kind, isPekko, Optional.of(url), settings, log);
+                                    return measure(kind, candidate, Optional.of(url), settings, log);
                                 }));
             }
         }
@@ -75,9 +76,9 @@ public final class RestartBench {
     }
 
     private static Line measure(
-            Kind kind, boolean isPekko, Optional<String> url, Settings settings, Consumer<String> log)
+            Kind kind, Candidate candidate, Optional<String> url, Settings settings, Consumer<String> log)
             throws IOException, InterruptedException {
-        try (var nodes = new Deployment(isPekko, url)) {
+        try (var nodes = new Deployment(candidate, url, "-Xmx512m", Optional.empty())) {
             for (int i = 0; i < Deployment.NODES; i++) {
                 nodes.startNode();
             }
@@ -97,13 +98,14 @@ public final class RestartBench {
                                 Locale.ROOT,
                                 "%s of %s, %s: worst call %,.0f ms",
                                 kind,
-                                isPekko ? "Pekko" : "Pando",
+                                candidate.name(),
                                 phase,
                                 worst)));
             }
             return new Line(
                     kind,
-                    isPekko,
+                    candidate.name(),
+                    candidate.isPekko(),
                     bench.failed.get(),
                     bench.countLostStates(),
                     Tail.of(arrivals.millis(QUIET)),

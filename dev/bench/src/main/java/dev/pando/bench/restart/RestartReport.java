@@ -18,6 +18,7 @@ public record RestartReport(List<Line> lines) {
     /// @param closeMillis the longest graceful shutdown
     public record Line(
             RestartBench.Kind kind,
+            String candidate,
             boolean isPekko,
             int failedCalls,
             int lostStates,
@@ -29,22 +30,24 @@ public record RestartReport(List<Line> lines) {
         return lines.stream().filter(line -> line.kind() == kind).toList();
     }
 
-    /// Whether Pando has failed no call and lost no state.
+    /// Whether this build has failed no call and lost no state.
     public boolean passes() {
-        return lines.stream().allMatch(line -> line.isPekko() || line.failedCalls() + line.lostStates() == 0);
+        return lines.stream()
+                .filter(line -> line.candidate().equals(Candidate.PANDO.name()))
+                .allMatch(line -> line.failedCalls() + line.lostStates() == 0);
     }
 
     public String text() {
         var text = new StringBuilder("""
-                             failed    lost      quiet, ms    restart, ms  longest
-                              calls  states     p99  worst     p99  worst    close
+                               failed    lost      quiet, ms    restart, ms  longest
+                                calls  states     p99  worst     p99  worst    close
             """);
         for (Line line : lines) {
             text.append(String.format(
                     Locale.ROOT,
-                    "%-9s %-6s %6d %7d %7.1f %6.1f %7.1f %6.0f %8.0f%n",
+                    "%-9s %-8s %6d %7d %7.1f %6.1f %7.1f %6.0f %8.0f%n",
                     line.kind(),
-                    line.isPekko() ? "Pekko" : "Pando",
+                    line.candidate(),
                     line.failedCalls(),
                     line.lostStates(),
                     line.quiet().p99(),

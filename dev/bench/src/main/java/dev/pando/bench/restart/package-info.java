@@ -1,4 +1,4 @@
-/// `pando bench restart`: what callers feel of a graceful rolling restart.
+/// `pando bench restart` and `pando bench moves`: the latency and the cost of a graceful rolling restart.
 @NullMarked
 package dev.pando.bench.restart;
 

@@ -15,7 +15,7 @@ final class RestartIT {
     void theBenchmarkCountsTheLostStatesOfPekkosWorkersAndNoneOfPandos() throws Exception {
         RestartReport report = RestartBench.run(
                 List.of(RestartBench.Kind.WORKERS),
-                new RestartBench.Settings(100, 20, Duration.ofSeconds(1), true),
+                new RestartBench.Settings(100, 20, Duration.ofSeconds(1), List.of(Candidate.PANDO, Candidate.PEKKO)),
                 _ -> {});
 
         assertThat(report.lines()).extracting(RestartReport.Line::lostStates).containsExactly(0, 100);
