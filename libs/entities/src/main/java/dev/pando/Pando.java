@@ -22,6 +22,7 @@ import dev.pando.entities.internal.Lifecycle;
 import dev.pando.entities.internal.Preflight;
 import dev.pando.entities.internal.base.JobClasses;
 import dev.pando.entities.internal.base.Settings;
+import dev.pando.entities.internal.warmup.WarmUp;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -716,12 +717,14 @@ public final class Pando implements AutoCloseable {
 
         /// See [Pando#start(Path, Class...)].
         public Pando start(Path folder) {
-            return Launcher.start(settings(), requireNonNull(folder, "folder"), Pando::new);
+            return Launcher.start(
+                    settings(), WarmUp.scratch().settings(), requireNonNull(folder, "folder"), Pando::new);
         }
 
         /// See [Pando#start(DataSource, Class...)].
         public Pando start(DataSource database) {
-            return Launcher.start(settings(), requireNonNull(database, "database"), Pando::new);
+            return Launcher.start(
+                    settings(), WarmUp.scratch().settings(), requireNonNull(database, "database"), Pando::new);
         }
 
         /// Compares this build's types with the stored data and the running nodes, as `start` does. It only reads, and

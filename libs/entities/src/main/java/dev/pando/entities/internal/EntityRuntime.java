@@ -33,6 +33,7 @@ import dev.pando.entities.internal.region.Router;
 import dev.pando.entities.internal.shard.ShardGroup;
 import dev.pando.entities.internal.shard.ShardGroups;
 import dev.pando.entities.internal.turn.Quarantine;
+import dev.pando.entities.internal.warmup.WarmUp;
 import dev.pando.sql.DatabaseCluster;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -105,6 +106,14 @@ public final class EntityRuntime {
         if (region.isEmpty() || environment.kinds().hasGlobal()) {
             boolean essential = region.isEmpty() || stores.regionalDatabaseId().isEmpty();
             groups.add(new ShardGroup(shared, Address.GLOBAL, stores.global().get(), essential));
+        }
+    }
+
+    /// All groups run the same code, and the node cannot do without the first one's database.
+    void warmUp(Settings scratch) {
+        ShardGroup first = groups.all().getFirst();
+        if (first.takesShards()) {
+            WarmUp.run(scratch, node(), first.database().store(), WarmUp.TIMEOUT);
         }
     }
 

@@ -39,13 +39,14 @@ public final class Launcher {
     /// @param ignoresRegions whether the node runs regional entities as those without a region
     public record Attachment(Cluster cluster, Stores stores, Supplier<LeaseStore> leases, boolean ignoresRegions) {}
 
-    public static Pando start(Settings settings, Path folder, Function<Lifecycle, Pando> facade) {
+    public static Pando start(Settings settings, Settings scratch, Path folder, Function<Lifecycle, Pando> facade) {
         Kinds kinds = new Kinds(settings, false);
-        return start(settings, kinds, databaseIn(folder), facade);
+        return start(settings, scratch, kinds, databaseIn(folder), facade);
     }
 
-    public static Pando start(Settings settings, DataSource database, Function<Lifecycle, Pando> facade) {
-        return start(settings, new Kinds(settings, false), database, facade);
+    public static Pando start(
+            Settings settings, Settings scratch, DataSource database, Function<Lifecycle, Pando> facade) {
+        return start(settings, scratch, new Kinds(settings, false), database, facade);
     }
 
     public static Pando start(Settings settings, Attachment attachment, Function<Lifecycle, Pando> facade) {
@@ -63,7 +64,9 @@ public final class Launcher {
         return startTree(lifecycle, List.of(), facade);
     }
 
-    private static Pando start(Settings settings, Kinds kinds, DataSource database, Function<Lifecycle, Pando> facade) {
+    /// @param scratch see [dev.pando.entities.internal.warmup.WarmUp#scratch]
+    private static Pando start(
+            Settings settings, Settings scratch, Kinds kinds, DataSource database, Function<Lifecycle, Pando> facade) {
         // The node comes first, so that a type that is not serializable is reported before anything is created.
         Node node = Node.start(settings.nodeName().orElseGet(Launcher::randomName), kinds.protocols());
         Databases databases = new Databases(settings, database);
@@ -80,6 +83,7 @@ public final class Launcher {
                             Optional.of(ImmediateTransactions.wrap(database))),
                     databases::leases,
                     databases::close);
+            lifecycle.runtime().warmUp(scratch);
             // A node that believed itself alone would place all shards on itself, and the database would refuse it.
             ChildSpec peers = ChildSpec.of("peers", new StartGate(() -> discovery.awaitPeers(PEERS_TIMEOUT)));
             List<Supervisable> base = List.of(discovery.cluster(), discovery, peers);

@@ -2,6 +2,7 @@
 ///
 /// | package | job |
 /// |---|---|
+/// | `warmup` | runs the code of a first call before the node joins |
 /// | `client`, `admin` | the caller's side of a request; lists, health and figures |
 /// | `region` | reaches the shard groups of other regions |
 /// | `inspect` | says why entities are stuck |

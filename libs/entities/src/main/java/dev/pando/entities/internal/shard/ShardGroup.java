@@ -81,6 +81,10 @@ public final class ShardGroup {
     /// @param essential whether the node is of no use without this group. A region with a database of its own
     ///     needs no other
     public ShardGroup(Shared shared, String region, EntityStore store, boolean essential) {
+        this(shared, region, store, essential, new Builds(shared.environment(), store, !region.equals(Address.GLOBAL)));
+    }
+
+    public ShardGroup(Shared shared, String region, EntityStore store, boolean essential, Builds builds) {
         Environment environment = shared.environment();
         this.region = region;
         this.essential = essential;
@@ -100,7 +104,7 @@ public final class ShardGroup {
                 new TaskFailures(),
                 name("committer"),
                 essential ? "the database of " + Address.describe(region) : "the shared database");
-        var builds = new Builds(environment, store, isRegional());
+
         this.context = new TurnContext(
                 environment,
                 region,
