@@ -22,7 +22,7 @@ public final class MeasuredProcess implements AutoCloseable {
 
     public static final Duration LIMIT = Duration.ofMinutes(10);
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
     private final Process process;
     private final Thread end;
