@@ -8,6 +8,7 @@ import dev.pando.core.Self;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Synced;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ final class Outbox {
 
     /// A batch of this [BatchWriter#weight] is sent at once, so that its receiver works while the next one fills.
     private static final int FULL_WEIGHT = 128;
+
+    /// The longest wait for a batch while the server works off a backlog.
+    private static final Duration DELAY_MAX = Duration.ofMillis(50);
 
     /// The messages that were in the mailbox have been handled.
     record Due() implements Notice {}
@@ -53,6 +57,7 @@ final class Outbox {
     private final Map<Pid, Lane> lanes = new LinkedHashMap<>();
 
     private boolean isScheduled;
+    private long flushedNanos;
 
     Outbox(Node node) {
         this.node = node;
@@ -100,6 +105,16 @@ final class Outbox {
         List.copyOf(lanes.values()).forEach(this::advance);
     }
 
+    void flushIfOverdue() {
+        if (!lanes.isEmpty()) {
+            long now = node.host().clock().nanos();
+            if (now - flushedNanos >= DELAY_MAX.toNanos()) {
+                flushedNanos = now;
+                flush();
+            }
+        }
+    }
+
     /// Sends all messages that wait for no [InitialSync].
     void flush() {
         List.copyOf(lanes.values()).forEach(this::flush);
@@ -139,6 +154,7 @@ final class Outbox {
     private void schedule() {
         if (!isScheduled) {
             isScheduled = true;
+            flushedNanos = node.host().clock().nanos();
             Self.send(Self.pid(), new Due());
         }
     }

@@ -37,6 +37,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -257,7 +258,7 @@ final class SupervisorState implements Moves.Context {
             introduce();
         }
         switch (message) {
-            case SupervisorProtocol.Batch batch -> unpack(batch).forEach(this::handle);
+            case SupervisorProtocol.Batch batch -> handleEach(unpack(batch), this::handle);
             case SupervisorProtocol.Ensure ensure -> ensure(ensure);
             case SupervisorProtocol.Terminate terminate -> terminate(Self.from(terminate), new Payload(terminate.id()));
             case SupervisorProtocol.CatchUp catchUp -> {
@@ -341,7 +342,7 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Synced(Sync.News update) -> updates.apply(update);
             case SupervisorProtocol.Synced(Sync.Told told) -> told(told);
             case SupervisorProtocol.Replicate(Token of, Sync.News update) -> updates.replicate(of, update);
-            case SupervisorProtocol.Replicated(List<Token> of) -> of.forEach(updates::replicated);
+            case SupervisorProtocol.Replicated(List<Token> of) -> handleEach(of, updates::replicated);
             case SupervisorProtocol.WaitForQuorum wait -> guard.await(Self.from(wait), wait.budgetNanos());
             case SupervisorProtocol.ReportFailures failures -> guard.hear(failures);
             case SupervisorProtocol.Ping(Pid asker) -> guard.answer(asker);
@@ -355,6 +356,14 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.ExportAgain(Pid pid) -> losers.exportAgain(pid);
             case SupervisorProtocol.ExportOverdue(Pid pid) -> losers.overdue(pid);
             case SupervisorProtocol.Overdue(Pid pid) -> Self.exit(pid, ExitReason.killed());
+        }
+    }
+
+    /// Each part may run the user's code, so all together may take long.
+    private <T> void handleEach(List<T> parts, Consumer<T> handler) {
+        for (T part : parts) {
+            handler.accept(part);
+            catchUpOnTimers();
         }
     }
 
@@ -387,11 +396,17 @@ final class SupervisorState implements Moves.Context {
     /// Runs after each message and signal, since any of them may have completed a drain.
     void afterMessage() {
         updates.finish();
+        catchUpOnTimers();
+        peers.announceBuild();
+        shutdown.answerIfDone(guard::seesMajority);
+    }
+
+    /// Timers wait in the mailbox, behind a backlog or a batch.
+    private void catchUpOnTimers() {
         if (directory.isIntroduced() && guard.isCheckOverdue()) {
             checkQuorum();
         }
-        peers.announceBuild();
-        shutdown.answerIfDone(guard::seesMajority);
+        outbox.flushIfOverdue();
     }
 
     // ---- requests of callers
