@@ -7,6 +7,7 @@ import dev.pando.core.internal.CoreAccess;
 import dev.pando.core.internal.Holdings;
 import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.internal.TaskBody;
+import dev.pando.core.internal.server.StopRequest;
 import dev.pando.core.spi.TraceContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -340,6 +341,7 @@ final class LocalProcess extends ProcessExecution {
             linkedToParent = true;
         } else {
             makeRelations().addLink(other);
+            exitSoonIfMoved();
         }
         return true;
     }
@@ -401,6 +403,7 @@ final class LocalProcess extends ProcessExecution {
     synchronized boolean addWatcher(Ref ref, Pid watcher) {
         if (ended == null) {
             makeRelations().addWatcher(ref, watcher);
+            exitSoonIfMoved();
         }
         return ended == null;
     }
@@ -502,6 +505,18 @@ final class LocalProcess extends ProcessExecution {
     /// Whether this server has a deferred reply to give, or a link or monitor that may still fire.
     synchronized boolean awaitsSomething() {
         return mailbox.length() > 0 || hasTimers() || (relations != null && relations.awaitsSomething());
+    }
+
+    /// Ends a server that has moved after its [HandOver#REDIRECT_PERIOD], see [Suspension#release]. The caller
+    /// may hold the lock, because no other thread knows the new timer.
+    void exitSoonIfMoved() {
+        if (loop instanceof GenServerLoop<?, ?> server && server.successor().isPresent()) {
+            ProcessTimer.ofOthers(
+                    this,
+                    HandOver.REDIRECT_PERIOD,
+                    () -> deliver(new StopRequest(
+                            new ExitReason.Moved(server.successor().orElseThrow()))));
+        }
     }
 
     private Relations makeRelations() {

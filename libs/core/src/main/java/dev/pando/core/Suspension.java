@@ -1,7 +1,6 @@
 package dev.pando.core;
 
 import dev.pando.core.internal.ProcessAccess;
-import dev.pando.core.internal.server.StopRequest;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.WireException;
 import java.util.ArrayList;
@@ -108,7 +107,7 @@ final class Suspension<S> {
                 || self.claims() > 0
                 || self.hasRegistrations();
         if (isAwaited || !self.node.lifecycle().drain().hasBegun()) {
-            ProcessTimer.own(self, HandOver.REDIRECT_PERIOD, new StopRequest(new ExitReason.Moved(next)));
+            self.exitSoonIfMoved();
         }
     }
 

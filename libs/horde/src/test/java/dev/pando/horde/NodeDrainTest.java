@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.cluster.Singleton;
 import dev.pando.core.Application;
 import dev.pando.core.ChildSpec;
+import dev.pando.core.Down;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisor;
@@ -19,6 +21,7 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +62,25 @@ final class NodeDrainTest {
         leaving.time(leaving.node()::close);
 
         assertThat(staying.add("ada", 0, TIMEOUT)).isEqualTo(101);
+    }
+
+    @Test
+    void aMonitorThatIsSetAfterAMoveDoesNotWaitForTheRestOfTheDrain() {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        leaving.start();
+        leaving.add("bob", 1, TIMEOUT);
+        Pid former = leaving.first().lookup("bob").orElseThrow();
+        occupy(leaving, ofSeconds(15));
+        var closed = leaving.begin(leaving.node()::close);
+        simulation.runFor(ofSeconds(1));
+
+        Optional<Down> down = simulation.call(staying.node(), () -> {
+            var _ = Self.monitor(former);
+            return Self.receive(Down.class, _ -> true, ofSeconds(3));
+        });
+
+        assertThat(down.orElseThrow().reason()).isInstanceOf(ExitReason.Moved.class);
+        assertThat(simulation.until(closed::get, TIMEOUT)).isTrue();
     }
 
     @Test

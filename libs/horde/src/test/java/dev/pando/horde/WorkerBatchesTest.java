@@ -16,6 +16,7 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -80,13 +81,39 @@ final class WorkerBatchesTest {
         assertThat(drain(second)).isGreaterThan(2 * batched);
     }
 
+    @Test
+    void aNewNodeHaltsAtTheFirstFailureOfItsFunctionAndStaysHaltedThroughADrain() {
+        DistributedSupervisor old = start(true, 65_536);
+        addToAll(old, 600);
+        start(true, 65_536);
+        AtomicInteger failures = new AtomicInteger();
+        DistributedSupervisor broken = start(true, 65_536, () -> {
+            throw new IllegalStateException("failure " + failures.incrementAndGet());
+        });
+        simulation.runFor(Duration.ofSeconds(3));
+
+        drain(old);
+        simulation.runFor(Duration.ofSeconds(3));
+
+        assertThat(failures).hasValueBetween(1, 60);
+        assertThat(broken.children())
+                .hasSize(600)
+                .noneMatch(child -> broken.node().isHere(child.pid().orElseThrow()));
+    }
+
     private DistributedSupervisor start(boolean readsBatches, int messageBytes) {
+        return start(readsBatches, messageBytes, () -> {});
+    }
+
+    private DistributedSupervisor start(boolean readsBatches, int messageBytes, Runnable beforeSpec) {
         Node node = simulation.start("n" + ++nodes, Protocols.of(CounterNode.Counter.class), Resources.none());
         Cluster cluster = simulation.join(
                 node, readsBatches ? Feature.all() : EnumSet.complementOf(EnumSet.of(Feature.WORKER_BATCHES)));
         ClusterAccess.limitMessages(cluster, messageBytes);
-        var counters = DistributedSupervisor.of(
-                cluster, "counters", CounterNode.DEFAULTS, id -> ChildSpec.of(id, new CounterNode.Counter()));
+        var counters = DistributedSupervisor.of(cluster, "counters", CounterNode.DEFAULTS, id -> {
+            beforeSpec.run();
+            return ChildSpec.of(id, new CounterNode.Counter());
+        });
         simulation.run(node, () -> node.start(Supervisor.of(Strategy.ONE_FOR_ONE, counters)));
         return counters;
     }

@@ -87,6 +87,12 @@ final class Arrivals {
         }
     }
 
+    /// As [Peers#updated].
+    void updated(NodeName other) {
+        awaited.computeIfPresent(
+                other, (_, one) -> one.isEssential() ? new Awaited(one.monitor(), now(), true, true) : one);
+    }
+
     void nodeDown(NodeName other) {
         connectedNanos.remove(other);
         expectNothingFrom(other);

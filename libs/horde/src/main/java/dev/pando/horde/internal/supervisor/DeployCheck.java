@@ -59,8 +59,9 @@ final class DeployCheck {
     private final Specs specs;
     private final Placer placer;
     private final FailedRestores restores;
-    /// The peers' children for which the supervisor's function has failed, until the node is in service.
-    private final Set<Payload> failed = new LinkedHashSet<>();
+    /// The first child for which the supervisor's function has failed and all later ones, until the node is in
+    /// service.
+    private final Set<Payload> suspects = new LinkedHashSet<>();
 
     DeployCheck(
             Node node,
@@ -137,15 +138,14 @@ final class DeployCheck {
         readiness.update(halt, warning, isMember);
     }
 
-    /// Tries the supervisor's function on a new node, once a peer's child runs. Its failure does not show in the
-    /// types.
+    /// Tries the function of a new node for each child that it learns of. A failure does not show in the types.
     void heard(Replica.Change change) {
         if (!readiness.isInService()
                 && builds.own().makesSpecs()
-                && change.before().filter(Entry::serves).isEmpty()) {
+                && change.before().isEmpty()) {
             Entry entry = change.after().orElseThrow();
-            if (entry.serves() && hasNoSpec(entry)) {
-                failed.add(entry.key());
+            if (!suspects.isEmpty() || hasNoSpec(entry)) {
+                suspects.add(entry.key());
             }
         }
     }
@@ -157,18 +157,18 @@ final class DeployCheck {
     /// A peer's child for which the function still fails.
     private Optional<Entry> withoutSpec() {
         if (readiness.isInService()) {
-            failed.clear();
+            suspects.clear();
         }
-        for (Iterator<Payload> keys = failed.iterator(); keys.hasNext(); ) {
-            Optional<Entry> found = replica.get(keys.next())
-                    .filter(entry -> entry.serves()
-                            && builds.of(Owner.of(entry)).isPresent()
-                            && hasNoSpec(entry)
-                            && placer.mayRunHere(entry.spec(), true));
-            if (found.isPresent()) {
-                return found;
+        for (Iterator<Payload> keys = suspects.iterator(); keys.hasNext(); ) {
+            Entry entry = replica.get(keys.next()).orElse(null);
+            if (entry == null) {
+                keys.remove();
+            } else if (entry.serves() && builds.of(Owner.of(entry)).isPresent()) {
+                if (hasNoSpec(entry) && placer.mayRunHere(entry.spec(), true)) {
+                    return Optional.of(entry);
+                }
+                keys.remove();
             }
-            keys.remove();
         }
         return Optional.empty();
     }

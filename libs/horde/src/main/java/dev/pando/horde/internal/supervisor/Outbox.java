@@ -29,7 +29,7 @@ final class Outbox {
     /// A batch of this [BatchWriter#weight] is sent at once, so that its receiver works while the next one fills.
     private static final int FULL_WEIGHT = 128;
 
-    /// The longest wait for a batch while the server works off a backlog.
+    /// The longest wait for a batch or a slice while the server works off a backlog.
     private static final Duration DELAY_MAX = Duration.ofMillis(50);
 
     /// The messages that were in the mailbox have been handled.
@@ -106,12 +106,9 @@ final class Outbox {
     }
 
     void flushIfOverdue() {
-        if (!lanes.isEmpty()) {
-            long now = node.host().clock().nanos();
-            if (now - flushedNanos >= DELAY_MAX.toNanos()) {
-                flushedNanos = now;
-                flush();
-            }
+        if (!lanes.isEmpty() && node.host().clock().nanos() - flushedNanos >= DELAY_MAX.toNanos()) {
+            List.copyOf(lanes.values()).forEach(this::advance);
+            flushedNanos = node.host().clock().nanos();
         }
     }
 

@@ -71,7 +71,7 @@ final class Peers {
     /// The nodes that were connected when this server started and have not sent all their records yet.
     private final Map<NodeName, Ref> awaited = new TreeMap<>();
 
-    private final long awaitedUntilNanos;
+    private long awaitedUntilNanos;
     private final Set<Pid> left = new HashSet<>();
 
     /// The draining servers, this one included, whose nodes still finish their requests.
@@ -269,6 +269,13 @@ final class Peers {
     /// later than this server's start.
     Token token(Payload key) {
         return node.nextTokenAfter(Math.max(since, replica.lastStamp(key, node.name(), node.incarnation())));
+    }
+
+    /// Notes an update of a peer. The wait for its records lasts while they keep coming.
+    void updated(Pid server) {
+        if (awaited.containsKey(server.node()) && !isInformed()) {
+            awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
+        }
     }
 
     /// Notes that a peer has sent all its records.

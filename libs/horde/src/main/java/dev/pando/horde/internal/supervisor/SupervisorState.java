@@ -339,7 +339,11 @@ final class SupervisorState implements Moves.Context {
                 capacityChanged();
             }
             case SupervisorProtocol.Synced(Sync.Introduction introduction) -> met(introduction);
-            case SupervisorProtocol.Synced(Sync.News update) -> updates.apply(update);
+            case SupervisorProtocol.Synced(Sync.News update) -> {
+                peers.updated(update.server());
+                arrivals.updated(update.server().node());
+                updates.apply(update);
+            }
             case SupervisorProtocol.Synced(Sync.Told told) -> told(told);
             case SupervisorProtocol.Replicate(Token of, Sync.News update) -> updates.replicate(of, update);
             case SupervisorProtocol.Replicated(List<Token> of) -> handleEach(of, updates::replicated);
