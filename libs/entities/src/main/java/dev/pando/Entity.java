@@ -59,7 +59,8 @@ public interface Entity<M, S> {
     }
 
     /// Converts the requests, timers, jobs, actions and answers of earlier builds, as [#migrations] converts states.
-    /// Each migration returns a request of this entity, an answer, an [Action] or a [Job].
+    /// Each migration returns a request of this entity, an answer, an [Action] or a [Job]. It converts a whole
+    /// value, so for a record inside a message, migrate that message.
     ///
     /// ```java
     /// record Payout(String id) implements Entity<Payout.Due, Long> {

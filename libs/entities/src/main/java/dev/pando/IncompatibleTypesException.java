@@ -5,6 +5,9 @@ package dev.pando;
 ///
 /// The message has a line for each change, with an affected entity or node, and the code that fixes it.
 ///
+/// A node also refuses a database on which a later release of Pando has logged a build under rules that it does
+/// not know.
+///
 /// @since 0.5
 public final class IncompatibleTypesException extends IllegalStateException {
 

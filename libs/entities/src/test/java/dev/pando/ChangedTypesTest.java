@@ -105,6 +105,11 @@ final class ChangedTypesTest {
         change("widened number", edit("int cents", "long cents"), "one-way", "Account.State.cents");
         change("migration", MIGRATED, "one-way", "before a migration");
         change(
+                "added record with a migration",
+                edit("int cents", "int cents, Owner payer", "enum Tier", MIGRATION),
+                "one-way",
+                "before a migration");
+        change(
                 "renamed field",
                 edit("int cents", "int balance"),
                 "breaking",

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.core.Step;
+import dev.pando.core.wire.RemovedFields;
 import dev.pando.core.wire.StateMigration;
 import dev.pando.core.wire.WireDefault;
 import dev.pando.core.wire.WireName;
+import dev.pando.entities.internal.upgrade.Builds;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Jdbc;
+import dev.pando.tools.Logs;
 import dev.pando.tools.Tools;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -19,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.slf4j.event.Level;
 
 /// Successive builds start on one real database. Each interface holds one build.
 @Timeout(120)
@@ -94,6 +102,25 @@ final class StartCheckTest {
         }
     }
 
+    interface Removed {
+        record Account(String id) implements Entity<Account.Add, Account.State> {
+            @RemovedFields("cents")
+            record State() {}
+
+            record Add(long n) implements Ask<Account, Long> {}
+
+            @Override
+            public State init() {
+                return new State();
+            }
+
+            @Override
+            public Step<State> handle(Add add, State state) {
+                return Step.reply(add, 0L, state);
+            }
+        }
+    }
+
     interface Broken {
         record Account(String id) implements Entity<Account.Add, Account.State> {
             record State(long balance) {
@@ -141,15 +168,17 @@ final class StartCheckTest {
         }
     }
 
-    record Note(String id) implements Entity<String, String> {
+    record Note(String id) implements Entity<Note.Write, String> {
+        record Write(String text) implements Ask<Note, Void> {}
+
         @Override
         public String init() {
             return "";
         }
 
         @Override
-        public Step<String> handle(String text, String state) {
-            return Step.noReply(text);
+        public Step<String> handle(Write write, String state) {
+            return Step.reply(write, write.text());
         }
     }
 
@@ -227,6 +256,49 @@ final class StartCheckTest {
             assertThat(former.call(new First.Account("ada"), new First.Account.Add(1)))
                     .isEqualTo(501);
         }
+    }
+
+    @Test
+    void aNewBuildWithAnEarlierKindStartsAndWarnsOfRemovedValuesThatReturn() {
+        deposit(builder(First.Account.class).start(folder));
+        builder(Removed.Account.class).start(folder).close();
+        Pando.Builder third = builder(First.Account.class, Note.class);
+        List<String> warnings = third.check(folder);
+
+        assertThat(warnings).singleElement().asString().contains("has `cents` again", "@WireName(\"cents2\")");
+        try (Logs logs = Logs.capture(Level.WARN, Builds.class)) {
+            third.start(folder).close();
+            assertThat(logs.messages()).containsAll(warnings);
+        }
+        assertThat(third.check(folder)).isEmpty();
+    }
+
+    @Test
+    void aSecondProgramWithStoredEntitiesIsNotAdvisedToChangeItsName() {
+        deposit(builder(First.Account.class).start(folder));
+        try (Pando second = builder(Note.class).start(folder)) {
+            second.call(new Note("a"), new Note.Write("kept"));
+        }
+
+        assertThatThrownBy(() -> builder(Note.class, Purse.class).check(folder))
+                .hasMessageContaining("add that class to its entities")
+                .hasMessageNotContaining("builder.name");
+        assertThat(builder(Note.class, Purse.class, First.Account.class).check(folder))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"# builds 3\nformat 1\n", "# builds 2\nformat 2\n"})
+    void aLogWithTheRulesOfALaterReleaseIsRefused(String manifest) throws Exception {
+        builder(Note.class).start(folder).close();
+        Jdbc.execute(
+                () -> DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("pando.db")),
+                "insert into pando_entity_build select cluster, 2, 'later', cast('" + manifest
+                        + "' as blob) from pando_entity_build");
+
+        assertThatThrownBy(() -> builder(Note.class).start(folder))
+                .isInstanceOf(IncompatibleTypesException.class)
+                .hasMessageContaining("rules that this release does not know");
     }
 
     @Test

@@ -163,6 +163,56 @@ final class DeclaredChangesIT {
     }
 
     @Test
+    void aMigrationOfANestedRecordIsRefusedWithARemedyThatWorks() throws Exception {
+        String state = "record State(Money money) {}";
+        String euros = state + """
+            record Money(BigDecimal amount) {}
+            @WireName("Order$Money") record Cents(long amount) {
+                Money euros() { return new Money(BigDecimal.valueOf(amount, 2)); }
+            }
+            """;
+        String zero = "new Money(BigDecimal.ZERO)";
+        OrderBuild nested = build(euros + """
+            public List<StateMigration<?>> messageMigrations() {
+                return List.of(StateMigration.from(Cents.class, Cents::euros));
+            }
+            """, zero);
+        assertThat(nested.check(folder))
+                .as("on an empty database")
+                .anyMatch(warning -> warning.contains("can never run"));
+        build(state + "record Money(long amount) {}", "new Money(0)", "new State(new Money(700))")
+                .change(folder);
+
+        assertRefused(nested, "can never run", "Order/17", "`migrations()`", "`@WireName(\"Order$State\")`");
+        assertThat(build(euros + migration(STATE, "Cents money", "new State(old.money().euros())"), zero)
+                        .read(folder))
+                .contains("amount=7.00");
+    }
+
+    @Test
+    void aRollbackServesTheStatesThatItHasServedBeforeAMigration() throws Exception {
+        OrderBuild first = cents();
+        first.read(folder);
+        build("record State(long amount, @WireDefault(\"30\") int days) {}", "0, 0", "new State(500, 14)")
+                .change(folder);
+        hours().run(folder, _ -> "");
+
+        assertThat(first.read(folder)).isEqualTo("State[amount=500]");
+        assertThat(hours().read(folder)).isEqualTo("State[amount=500, hours=336]");
+    }
+
+    @Test
+    void aHotfixIsAdvisedToAddTheConstantOfALaterBuild() throws Exception {
+        String later = "enum Tier { BASIC, GOLD }";
+        String hotfix = "record State(Tier tier, boolean vip) {}";
+        build(later + "record State(Tier tier) {}", "Tier.BASIC", "new State(Tier.GOLD)")
+                .change(folder);
+
+        assertRefused(build("enum Tier { BASIC }" + hotfix, "Tier.BASIC, false"), "add the constant to this build");
+        assertThat(build(later + hotfix, "Tier.BASIC, false").read(folder)).contains("GOLD");
+    }
+
+    @Test
     void twoMigrationsFromOneTypeAreRefused() throws Exception {
         cents().change(folder);
         String merged =

@@ -47,11 +47,13 @@ public final class Preflight {
 
     private static List<String> check(
             Environment environment, Optional<DataSource> source, String cluster, boolean regional) {
-        List<String> unchecked = List.of("no build of the cluster '" + cluster
-                + "' has stored its types in this database, so nothing was compared");
+
         if (environment.kinds().names(regional).isEmpty()) {
             return List.of();
         }
+        List<String> unchecked = new ArrayList<>(Builds.checkWithoutLog(environment, regional));
+        unchecked.addFirst("no build of the cluster '" + cluster
+                + "' has stored its types in this database, so nothing was compared");
         if (source.isEmpty()) {
             return unchecked;
         }

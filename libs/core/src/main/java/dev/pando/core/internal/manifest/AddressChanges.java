@@ -42,7 +42,8 @@ public final class AddressChanges {
                                 writer,
                                 Change.Effect.FAILS,
                                 writer.name() + " has lost the constant `" + lost + "` in its id",
-                                Wording.renameOr(lost, successors, "restore it, or " + Wording.retire(name))));
+                                Wording.renameOr(lost, successors, "restore it, or " + Wording.retire(name)) + ". "
+                                        + Wording.addFromBranch("constant")));
                     }
                 }
             } else if (!to.type().equals("String")

@@ -57,6 +57,12 @@ public record Change(Scope scope, Effect effect, Evidence evidence, String probl
         return isBreaking() && scope.isWritten();
     }
 
+    /// Whether the writer's deploy is one-way for the reader: for what it writes, or for the idle values that
+    /// would then wait for its migration.
+    public boolean preventsRollback() {
+        return breaksRunningWriter() || effect == Effect.MISREADS;
+    }
+
     /// Whether a stored answer would get another meaning unnoticed: by a reused field name, or a skipped migration.
     public boolean redefinesAnswer() {
         return scope.role() == Role.ANSWER

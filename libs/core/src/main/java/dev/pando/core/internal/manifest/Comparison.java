@@ -176,7 +176,12 @@ public final class Comparison {
             addMigrated(
                     role, confused.orElseThrow(), ofFormer, !writerVersion.isLegacy() && !isInherited(role, former));
         }
-        if (isReverted || (confused.isEmpty() && ofFormer.acceptsRoot())) {
+        // A rollback to before the former type has never had the migration, and reads those values as it did then. A
+        // reader with the migration's result type may as well have deleted it.
+        boolean isOlder = readerVersion.number() < writerVersion.number()
+                && confused.filter(own -> !own.isExact()).isPresent()
+                && convertsReader(writerVersion, role, former);
+        if (isReverted || isOlder || (confused.isEmpty() && ofFormer.acceptsRoot())) {
             add(scope.onlyStored(), name, ofFormer, readers);
         } else if (!readerBuild.retires(name) && !isInherited(role, former)) {
             if (step.acceptsRoot() && !writerVersion.isLegacy()) {
@@ -273,7 +278,8 @@ public final class Comparison {
     private void add(Change.Scope scope, String subject, Fit fit, Readers readers) {
         var advice = new FitChanges.Advice(
                 Wording.migration(scope.role()),
-                Wording::retire,
+                gone -> Wording.retire(gone.fullName()) + ". "
+                        + Wording.addFromBranch(gone.owner().isPresent() ? "constant" : "type"),
                 field -> adviceForBranch(scope.role(), fit.written, field));
         var found = new FitChanges(fit, scope, subject, readerBuild, advice);
         changes.addAll(readers.isMigration(fit) ? found.ofMigration() : found.ofTodaysType(renames));
@@ -294,10 +300,14 @@ public final class Comparison {
 
     /// Whether the writer, or a version before it, would convert the reader's own values of a type.
     private boolean predatesMigration(Change.Role role, Schema written) {
+        return Stream.concat(Stream.of(writerVersion), writerVersion.earlier().stream())
+                .anyMatch(version -> !version.equals(readerVersion) && convertsReader(version, role, written));
+    }
+
+    private boolean convertsReader(Version version, Change.Role role, Schema type) {
         return readerVersion.roots().stream()
-                .filter(own -> own.role() == role && new Fit(written, own.type()).acceptsRoot())
-                .anyMatch(own -> Stream.concat(Stream.of(writerVersion), writerVersion.earlier().stream())
-                        .anyMatch(version -> !version.equals(readerVersion) && version.converts(readerVersion, own)));
+                .filter(own -> own.role() == role && new Fit(type, own.type()).acceptsRoot())
+                .anyMatch(own -> version.converts(readerVersion, own));
     }
 
     private Change.Scope scope(Change.Role role, Schema written) {

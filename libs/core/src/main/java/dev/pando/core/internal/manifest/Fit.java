@@ -47,6 +47,10 @@ final class Fit {
     ///
     /// @param successors the names in its place that only the reader has
     record Vanished(Slot slot, Optional<String> owner, String name, List<String> successors) {
+        String fullName() {
+            return owner.map(type -> type + "$").orElse("") + name;
+        }
+
         Evidence evidence() {
             return owner.<Evidence>map(type -> new Evidence.Has(type, name)).orElse(new Evidence.OfType(name));
         }

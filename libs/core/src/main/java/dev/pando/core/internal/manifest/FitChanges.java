@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Turns the differences that a [Fit] has found into [Change]s.
@@ -17,7 +16,7 @@ final class FitChanges {
     /// @param conversion what to add for converting a value
     /// @param removal what to do about a type or constant that is gone
     /// @param otherBranch what to do about a field that only another build has
-    record Advice(String conversion, UnaryOperator<String> removal, Function<Fit.Slot, String> otherBranch) {
+    record Advice(String conversion, Function<Fit.Vanished, String> removal, Function<Fit.Slot, String> otherBranch) {
         static final String ADD_FIELD = "add the field to this build, which keeps them";
 
         static Advice ofWorkers(String conversion) {
@@ -212,7 +211,7 @@ final class FitChanges {
     }
 
     private void addVanished(Fit.Vanished gone, String migration) {
-        String name = gone.owner().map(owner -> owner + "$").orElse("") + gone.name();
+        String name = gone.fullName();
         if (!reader.retires(name)) {
             add(
                     Change.Effect.FAILS,
@@ -224,7 +223,7 @@ final class FitChanges {
                     Wording.renameOr(
                             gone.name(),
                             gone.successors().stream().map(Wording::type).toList(),
-                            migration + ", or " + advice.removal().apply(name)));
+                            migration + ", or " + advice.removal().apply(gone)));
         }
     }
 

@@ -25,6 +25,10 @@ public record SkippedMigrations(Version reader, Version previous, Manifest build
             return List.of();
         }
         List<Change> changes = new ArrayList<>();
+        NestedMigration.candidates(reader, build)
+                .filter(migration -> migration.origin().equals(reader))
+                .flatMap(migration -> migration.changesOf(writer))
+                .forEach(changes::add);
         for (Root written : writer.roots()) {
             reader.section().migrations(written.role()).stream()
                     .filter(former -> reader.originOf(former, written).version().equals(reader))
@@ -52,6 +56,23 @@ public record SkippedMigrations(Version reader, Version previous, Manifest build
             }
         }
         return changes;
+    }
+
+    /// Describes the migrations that cannot run, for a start that they do not prevent: they are logged already,
+    /// or no stored value needs them.
+    public static Stream<String> warnings(Version reader, Manifest build) {
+        Stream<Change> nested =
+                NestedMigration.candidates(reader, build).flatMap(NestedMigration::changesOfEarlierVersions);
+        // The former type of one answer may well be today's type of another.
+        Stream<Change> unchanged = reader.roots().stream()
+                .filter(own -> own.role() != Change.Role.ANSWER
+                        && own.migrationsIn(reader.section()).stream()
+                                .anyMatch(former -> reader.equalsOwnType(former, own)
+                                        && !hasOtherInput(reader, former, own.role())))
+                .map(own -> fromTodaysType(reader, own));
+        return Stream.concat(nested, unchanged)
+                .map(change -> change.describe("Any earlier values stay unconverted"))
+                .distinct();
     }
 
     /// Describes the migrations that release 0.5 has logged, and that skip values from before them.
@@ -82,13 +103,7 @@ public record SkippedMigrations(Version reader, Version previous, Manifest build
     private Optional<Change> neverRuns(Version writer, Root written, Schema former) {
         var fit = new Fit(written.type(), former);
         if (fit.isExact() && !hasOtherInput(reader, former, written.role())) {
-            return Optional.of(new Change(
-                    written.scope(writer.section()),
-                    Change.Effect.REDEFINES,
-                    Evidence.OfType.ANY_VALUE,
-                    name(reader, written)
-                            + " has a migration that can never run, because its former type equals today's",
-                    RENAME + ". Wrap a plain value in a record. If the migration is obsolete, delete it"));
+            return Optional.of(fromTodaysType(reader, written));
         }
         if (fit.acceptsRoot() && wasInactive(former, writer, written)) {
             return Optional.of(new Change(
@@ -121,6 +136,15 @@ public record SkippedMigrations(Version reader, Version previous, Manifest build
                                         + " it is meant for other values, write `builder.retire(\""
                                         + Wording.type(copy) + "\")`, which leaves these unconverted")))
                 .findFirst();
+    }
+
+    private static Change fromTodaysType(Version reader, Root written) {
+        return new Change(
+                written.scope(reader.section()),
+                Change.Effect.REDEFINES,
+                Evidence.OfType.ANY_VALUE,
+                name(reader, written) + " has a migration that can never run, because its former type equals today's",
+                RENAME + ". Wrap a plain value in a record. If the migration is obsolete, delete it");
     }
 
     /// Whether the previous version has had the migration, from its own type. Its values may be from either side.

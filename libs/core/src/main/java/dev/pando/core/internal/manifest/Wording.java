@@ -47,6 +47,11 @@ final class Wording {
         return "give it up with `builder.retire(\"" + type(name) + "\")`, which leaves its stored values unused";
     }
 
+    static String addFromBranch(String member) {
+        return "If it belongs to another branch or a later build, add the " + member
+                + " to this build, which keeps them";
+    }
+
     static String migration(Change.Role role) {
         return "a migration to `" + (role == Change.Role.STATE ? "migrations" : "messageMigrations") + "()`";
     }

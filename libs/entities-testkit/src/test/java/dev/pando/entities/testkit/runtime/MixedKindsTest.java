@@ -3,9 +3,12 @@ package dev.pando.entities.testkit.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pando.Ask;
+import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.core.NodeName;
 import dev.pando.core.Self;
+import dev.pando.core.Step;
 import dev.pando.entities.testkit.SimulatedEntities;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,6 +86,31 @@ final class MixedKindsTest extends RuntimeFixture {
         join("n2", Room.class);
 
         assertThatThrownBy(() -> join("n3", Journal.class)).hasStackTraceContaining("Stop the other application");
+    }
+
+    record Memo(String id) implements Entity<Memo.Write, String> {
+        record Write(String text) implements Ask<Memo, Void> {}
+
+        @Override
+        public String init() {
+            return "";
+        }
+
+        @Override
+        public Step<String> handle(Write write, String state) {
+            return Step.reply(write, write.text());
+        }
+    }
+
+    @Test
+    void twoApplicationsWithStoredEntitiesAreAdvisedToKeepTheirNames() {
+        startFirst(Journal.class);
+        appendToAll("n1");
+        cluster.nodes().shutDown("n1");
+        join("n2", Memo.class);
+        cluster.runOn("n2", pando -> pando.call(new Memo("a"), new Memo.Write("kept")));
+
+        assertThatThrownBy(() -> join("n3", Journal.class)).hasStackTraceContaining("Keep their names");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,15 +39,32 @@ public final class BuildLog {
     /// cover it. This is the stored format "builds 2".
     private static final String DECLARED = "# builds 2\n";
 
+    /// A later release raises one of the two numbers if this one would misread the values of its builds.
+    private static final Pattern LATER_RULES = Pattern.compile("# builds (?!2\n)|(# builds 2\n)?format (?!1\n)");
+
     /// Enough to look past a few other programs. Asking all builds would make a start quadratic in their number.
     private static final int RECENT_BUILDS_MAX = 5;
+
+    /// The rules under which a build was logged.
+    public enum Rules {
+        /// Release 0.5 inferred removals, and chose migrations by their fit.
+        INFERRED,
+        DECLARED,
+        /// Those of a later release.
+        UNKNOWN
+    }
 
     /// A build with the numbers of its first and its last [Deployment].
     ///
     /// @param versions by kind
-    /// @param isLegacy whether release 0.5 has logged it, which inferred removals and chose migrations by their fit
     public record Build(
-            String hash, Manifest manifest, Map<String, Version> versions, boolean isLegacy, int first, int last) {
+            String hash, Manifest manifest, Map<String, Version> versions, Rules rules, int first, int last) {
+
+        /// Whether release 0.5 has logged it.
+        public boolean isLegacy() {
+            return rules == Rules.INFERRED;
+        }
+
         public boolean has(String kind) {
             return versions.containsKey(kind);
         }
@@ -90,7 +108,7 @@ public final class BuildLog {
                                         known.hash(),
                                         known.manifest(),
                                         known.versions(),
-                                        known.isLegacy(),
+                                        known.rules(),
                                         known.first(),
                                         entry.number()));
                 next.hashes.add(entry.build());
@@ -101,19 +119,28 @@ public final class BuildLog {
 
     private Build newBuild(Deployment entry) {
         Manifest manifest = parse(entry);
-        boolean isLegacy = !entry.manifest().orElse("").startsWith(DECLARED);
+        Rules rules = rulesOf(entry);
         Map<String, Version> versions = new TreeMap<>();
         for (Map.Entry<String, Section> kind : manifest.sections().entrySet()) {
             List<Version> earlier = versions(kind.getKey());
             Version version = earlier.stream()
                     .filter(each -> each.section().equals(kind.getValue()))
                     .findFirst()
-                    .orElseGet(() -> new Version(kind.getValue(), isLegacy, earlier));
+                    .orElseGet(() -> new Version(kind.getValue(), rules == Rules.INFERRED, earlier));
             versions.put(kind.getKey(), version);
             // Most deploys change one kind, so the others share their sections.
             kind.setValue(version.section());
         }
-        return new Build(entry.build(), manifest, versions, isLegacy, entry.number(), entry.number());
+        return new Build(entry.build(), manifest, versions, rules, entry.number(), entry.number());
+    }
+
+    private static Rules rulesOf(Deployment entry) {
+        String text = entry.manifest().orElse("");
+        if (LATER_RULES.matcher(text).lookingAt()) {
+            log.warn("build {} follows the rules of a later release of Pando. Upgrade this node", entry.build());
+            return Rules.UNKNOWN;
+        }
+        return text.startsWith(DECLARED) ? Rules.DECLARED : Rules.INFERRED;
     }
 
     private static Manifest parse(Deployment entry) {
@@ -314,10 +341,26 @@ public final class BuildLog {
                 .anyMatch(other -> changes(writer, other, kind).stream().anyMatch(change::isLike));
     }
 
-    /// Why a former build cannot read all that a later one writes of a kind, from the former's point of view.
+    /// How a rollback of a kind takes the values of the builds that have run since its version last did.
+    ///
+    /// @param before this log without the reader's start
+    public List<Change> rollbackChanges(Build reader, String kind, BuildLog before) {
+        int since = before.buildsWith(kind)
+                .filter(build -> build.hasVersionOf(reader, kind))
+                .mapToInt(Build::last)
+                .max()
+                .orElseThrow();
+        return before.buildsWith(kind)
+                .filter(writer -> writer.last() > since)
+                .flatMap(writer -> changes(writer, reader, kind).stream()
+                        .filter(change -> !isLegacyRemoval(change, writer, reader)))
+                .toList();
+    }
+
+    /// Why a former build cannot read all values of a kind after a later one, from the former's point of view.
     public List<String> oneWayChanges(Build former, Build later, String kind) {
         return changes(later, former, kind).stream()
-                .filter(Change::breaksRunningWriter)
+                .filter(Change::preventsRollback)
                 .map(Change::problem)
                 .distinct()
                 .toList();

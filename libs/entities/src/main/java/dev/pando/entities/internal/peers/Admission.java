@@ -81,14 +81,20 @@ public final class Admission {
         if (!own.isEmpty() && !theirs.isEmpty() && Collections.disjoint(own, theirs)) {
             context.database().store().membership().leave(context.holder());
             throw new IllegalStateException("the cluster '" + context.cluster().name() + "' runs " + theirs + " on "
-                    + String.join(", ", running.keySet()) + ", and this node knows only " + own + ". " + remedy(own));
+                    + String.join(", ", running.keySet()) + ", and this node knows only " + own + ". "
+                    + remedy(own, theirs));
         }
     }
 
     /// Under another name, an application would start without its entities.
-    private String remedy(SortedSet<String> own) {
+    private String remedy(SortedSet<String> own, SortedSet<String> theirs) {
+        SortedSet<String> stored = context.database().store().admin().kinds();
+        if (!Collections.disjoint(own, stored) && !Collections.disjoint(theirs, stored)) {
+            return "The cluster has stored entities of both applications, and either would start empty under another"
+                    + " name. Keep their names, and list the entities of both in each";
+        }
         String setting = "a cluster of its own with Pando.builder(…).name(…), or with pando.name in Spring Boot";
-        return Collections.disjoint(own, context.database().store().admin().kinds())
+        return Collections.disjoint(own, stored)
                 ? "If this is another application, give it " + setting + ". If it is the same one, add the cluster's"
                         + " entities, or give a renamed class its former name with @WireName"
                 : "The cluster has stored entities of this node's kinds, so keep this node's name. Stop the other"

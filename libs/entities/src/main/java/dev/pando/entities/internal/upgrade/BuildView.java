@@ -5,6 +5,7 @@ import dev.pando.core.internal.manifest.Change;
 import dev.pando.core.internal.manifest.Evidence;
 import dev.pando.core.internal.manifest.Manifest;
 import dev.pando.core.internal.manifest.Section;
+import dev.pando.core.internal.manifest.SkippedMigrations;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Form;
 import dev.pando.core.internal.schema.TypeRef;
@@ -100,6 +101,14 @@ final class BuildView {
     private void addMember(String type, String member, List<String> labels) {
         members.add(List.of(type, member, Form.NO_LABEL));
         labels.forEach(label -> members.add(List.of(type, member, label)));
+    }
+
+    /// Warns of this build's migrations that cannot run.
+    List<String> skippedMigrations() {
+        return own.versions().values().stream()
+                .flatMap(version -> SkippedMigrations.warnings(version, own.manifest()))
+                .map(own.manifest()::withClassNames)
+                .toList();
     }
 
     /// The members of a value that no build in the log has.

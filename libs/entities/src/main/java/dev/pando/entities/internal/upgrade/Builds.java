@@ -53,12 +53,21 @@ public final class Builds {
     public Builds(Environment environment, EntityStore store, boolean regional) {
         this.environment = environment;
         this.store = store;
-        this.manifest = Boolean.getBoolean(UNCHECKED_PROPERTY)
-                ? Manifest.EMPTY
-                : new Manifests(environment.node().codec(), environment.kinds()).ofGroup(regional);
+        this.manifest = manifestOf(environment, regional);
         this.view = new BuildView(environment, manifest, new BuildLog());
         this.handover = new Handover(environment, build -> view.yieldsTo(build));
         this.registered = hasNoKinds();
+    }
+
+    private static Manifest manifestOf(Environment environment, boolean regional) {
+        return Boolean.getBoolean(UNCHECKED_PROPERTY)
+                ? Manifest.EMPTY
+                : new Manifests(environment.node().codec(), environment.kinds()).ofGroup(regional);
+    }
+
+    /// The warnings of a start on an empty database.
+    public static List<String> checkWithoutLog(Environment environment, boolean regional) {
+        return new BuildView(environment, manifestOf(environment, regional), new BuildLog()).skippedMigrations();
     }
 
     private boolean hasNoKinds() {

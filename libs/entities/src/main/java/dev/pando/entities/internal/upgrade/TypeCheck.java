@@ -9,6 +9,7 @@ import dev.pando.core.internal.manifest.Section;
 import dev.pando.core.internal.manifest.SkippedMigrations;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.entities.internal.base.Times;
+import dev.pando.entities.internal.manifest.BuildLog;
 import dev.pando.entities.internal.manifest.BuildLog.Build;
 import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Leaseholder;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
@@ -29,10 +31,14 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
                     + " then, with their calls of `pando.migrate`.";
 
     /// @return warnings
-    /// @throws IncompatibleTypesException if a row or a running node is affected
+    /// @throws IncompatibleTypesException if a row or a running node is affected, or the log has unknown rules
     List<String> run() {
-        List<String> warnings = new ArrayList<>();
-        view.own.versions().keySet().forEach(kind -> warnings.addAll(oneWayChanges(kind)));
+        requireKnownRules();
+        List<String> warnings = new ArrayList<>(view.skippedMigrations());
+        view.own
+                .versions()
+                .keySet()
+                .forEach(kind -> warnings.addAll(isNew(kind) ? oneWayChanges(kind) : rollbackChanges(kind)));
         warnings.addAll(legacyChanges());
         if (view.stored.size() == 0 || isLogged()) {
             // A restart or an emergency rollback must start.
@@ -66,6 +72,16 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         return prefixed("this build starts, but cannot read all that is stored: ", findings);
     }
 
+    private void requireKnownRules() {
+        for (Build build : view.stored.builds()) {
+            if (build.rules() == BuildLog.Rules.UNKNOWN) {
+                throw new IncompatibleTypesException("A later release of Pando has logged build " + build.hash()
+                        + " under rules that this release does not know, so this node could misread stored values."
+                        + " Run this build with that release.");
+            }
+        }
+    }
+
     private boolean isLogged() {
         return view.stored.build(view.own.hash()).isPresent();
     }
@@ -77,15 +93,27 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
     private List<String> oneWayChanges(String kind) {
         return view.log
                 .before(view.stored.size() + 1, kind)
-                .map(previous -> isNew(kind)
-                        ? prefixed(
-                                "this deploy is one-way, because a rollback would be this change: ",
-                                view.log.oneWayChanges(previous, view.own, kind))
-                        : prefixed(
-                                "this build cannot read all that the one before it may have stored, and leaves that"
-                                        + " unchanged: ",
-                                view.log.oneWayChanges(view.own, previous, kind)))
+                .map(previous -> prefixed(
+                        "this deploy is one-way, because a rollback would be this change: ",
+                        view.log.oneWayChanges(previous, view.own, kind)))
                 .orElse(List.of());
+    }
+
+    /// The types of a hotfix equal those of a build that returns to an earlier version by accident, so neither is
+    /// refused. This reads no rows, which would delay an emergency rollback.
+    private List<String> rollbackChanges(String kind) {
+        return view.log.rollbackChanges(view.own, kind, view.stored).stream()
+                .filter(change -> change.isBreaking()
+                        || (change.skipsWrittenField() && change.scope().role() == Change.Role.MESSAGE))
+                .map(change -> change.effect() == Change.Effect.REDEFINES
+                        ? change.describe(
+                                "This build starts as a rollback, because an earlier one had the same types of " + kind
+                                        + ". The following advice applies if you did not intend that")
+                        : "this build cannot read all that the builds before it may have stored, and leaves that"
+                                + " unchanged: "
+                                + change.problem())
+                .distinct()
+                .toList();
     }
 
     /// The changes that release 0.5 has accepted, and that would be refused today.
@@ -162,8 +190,7 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
                         findings.add(
                                 AddressChanges.ofKind(vanished, successors).describe(rows + ", which would start empty")
                                         + " If another program runs " + kind
-                                        + ", write neither: give this one a cluster of its own with `builder.name(…)`,"
-                                        + " or add that class to its entities.");
+                                        + ", write neither: " + adviceForSecondProgram(stored));
                     } else if (!empty.isEmpty()) {
                         warnings.add(AddressChanges.ofKind(vanished, empty)
                                 .describe(rows + ", which is right only if other nodes run it"));
@@ -173,6 +200,13 @@ record TypeCheck(Environment environment, EntityStore store, BuildView view) {
         }
         refuse(findings);
         return warnings;
+    }
+
+    private String adviceForSecondProgram(Set<String> storedKinds) {
+        return storedKinds.stream().anyMatch(view.own::has)
+                ? "keep this one's name, under which its data is stored, and add that class to its entities."
+                : "give this one an empty cluster of its own with `builder.name(…)`, or add that class to its"
+                        + " entities.";
     }
 
     /// A kind is no new name of another if one build has had both, or if it has already started in the other's place.

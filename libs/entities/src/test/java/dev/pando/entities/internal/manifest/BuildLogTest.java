@@ -103,6 +103,36 @@ final class BuildLogTest {
     }
 
     @Test
+    void aRollbackToBeforeTheFormerTypeHasLostNoMigration() {
+        BuildLog log = deploy("id int", "days int, id int", "id int", "hours int, id int from days int, id int");
+
+        assertThat(log.changes(log.last().orElseThrow(), log.builds().getFirst()))
+                .noneMatch(Change::isBreaking);
+    }
+
+    @Test
+    void aMigrationToAnEarlierTypeIsOneWayAndItsDeletionIsNoticed() {
+        BuildLog log = deploy("n int", "n int, tip int", "n int", "n int from n int, tip int");
+        BuildLog.Build first = log.builds().getFirst();
+
+        assertThat(log.oneWayChanges(first, log.last().orElseThrow(), "Account"))
+                .containsExactly("State has lost its migration");
+        assertThat(log.rollbackChanges(first, "Account", log))
+                .extracting(Change::problem)
+                .contains("State has lost its migration");
+    }
+
+    @Test
+    void aRollbackIsComparedWithEachBuildSinceItsVersionAndARestartWithNone() {
+        BuildLog log = deploy("id int, tip int", "id int\nremoved tip", "id int");
+        BuildLog.Build first = log.builds().getFirst();
+        BuildLog restarted = log.followedBy(first.manifest());
+
+        assertThat(log.rollbackChanges(first, "Account", log)).anyMatch(Change::reusesRemovedField);
+        assertThat(restarted.rollbackChanges(first, "Account", restarted)).isEmpty();
+    }
+
+    @Test
     void anIdleValueKeepsTheDefaultOfAFieldThatItLacks() {
         assertThat(objections(deploy("id int", "id int, days int = 30", "id int, hours int"), Map.of("id", "int")))
                 .singleElement()

@@ -1,0 +1,162 @@
+package dev.pando.core.internal.manifest;
+
+import dev.pando.core.internal.schema.Declaration;
+import dev.pando.core.internal.schema.Schema;
+import dev.pando.core.internal.schema.TypeRef;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Finds the values that have the former type of a migration inside them. A migration converts only whole values,
+/// so the reader would take such a part as it is: 700 cents as 700 euros.
+///
+/// @param former the former type, with the role of the list that declares the migration
+/// @param build has the reader
+record NestedMigration(Root former, Version reader, Manifest build) {
+
+    static Stream<NestedMigration> candidates(Version reader, Manifest build) {
+        return Stream.of(Change.Role.STATE, Change.Role.MESSAGE)
+                .flatMap(role -> reader.section().migrations(role).stream()
+                        .map(former -> new NestedMigration(new Root(role, "", former), reader, build)));
+    }
+
+    /// The first version with the migration.
+    Version origin() {
+        return reader.originOf(former.type(), former).version();
+    }
+
+    /// For the versions before the migration. If the log has none, today's types stand in for them, unless they
+    /// have only wrapped the former type.
+    Stream<Change> changesOfEarlierVersions() {
+        List<Version> writers = origin().earlier();
+        return writers.isEmpty() && !isUnchanged()
+                ? changesOf(reader)
+                : writers.stream().flatMap(this::changesOf);
+    }
+
+    Stream<Change> changesOf(Version writer) {
+        return writer.roots().stream()
+                .filter(written -> !takes(written))
+                .flatMap(written -> partsOf(written.type()).stream()
+                        .filter(part -> isFormer(part) && skips(writer, written))
+                        .map(part -> change(writer, written, TypeRef.nameOf(part))));
+    }
+
+    private boolean isFormer(String key) {
+        return keysOf(former.type().root()).map(TypeRef::nameOf).anyMatch(TypeRef.nameOf(key)::equals);
+    }
+
+    private boolean takes(Root whole) {
+        return (whole.role() == Change.Role.STATE) == (former.role() == Change.Role.STATE)
+                && new Fit(whole.type(), former.type()).acceptsRoot();
+    }
+
+    private boolean skips(Version writer, Root written) {
+        var asToday = new Fit(written.type(), written.typeIn(reader.section()));
+        if (!asToday.acceptsRoot() || isJobMigratedByOtherKind(writer, written)) {
+            return false;
+        }
+        // The former type of an older migration may share the part with today's types, and so change with them.
+        Optional<Schema> ofWhole = reader.route(writer, written).migration();
+        if (ofWhole.isPresent()) {
+            return retypesPart(new Fit(written.type(), ofWhole.get()), written);
+        }
+        // A migration that runs on other values may be meant only for those.
+        return !canRun() || retypesPart(asToday, written);
+    }
+
+    /// Whether a reading changes the type of a field by itself, where the migration would. Answers do not count,
+    /// because no row could prove the harm.
+    private boolean retypesPart(Fit reading, Root written) {
+        return written.role() != Change.Role.ANSWER
+                && steps(reading.read.declarations())
+                        .anyMatch(step -> !Collections.disjoint(step.retyped(), reading.retyped()));
+    }
+
+    private boolean canRun() {
+        return Stream.concat(reader.earlier().stream(), Stream.of(reader))
+                        .flatMap(version -> version.roots().stream())
+                        .anyMatch(this::takes)
+                || otherKinds().anyMatch(kind -> isJobOf(kind, former));
+    }
+
+    /// Any entity may start a job, so the migrations of all apply to it.
+    private boolean isJobMigratedByOtherKind(Version writer, Root written) {
+        return isJobOf(writer.section(), written)
+                && otherKinds().anyMatch(kind -> !written.migrationsIn(kind).isEmpty());
+    }
+
+    private Stream<Section> otherKinds() {
+        return build.sections().values().stream()
+                .filter(kind -> !kind.name().equals(reader.section().name()));
+    }
+
+    private static boolean isJobOf(Section kind, Root root) {
+        return root.role() == Change.Role.MESSAGE
+                && kind.messages().stream()
+                        .anyMatch(message -> message.isJob()
+                                && message.type().equals(root.type().root()));
+    }
+
+    private boolean isUnchanged() {
+        List<Fit> steps = steps(reader.section().declarations()).toList();
+        return !steps.isEmpty() && steps.stream().allMatch(Fit::isExact);
+    }
+
+    /// From the former type to each declaration of the same name.
+    private Stream<Fit> steps(SortedMap<String, Declaration> later) {
+        return keysOf(former.type().root())
+                .filter(later::containsKey)
+                .map(key -> new TypeRef.Named(List.of(key)))
+                .map(type -> new Fit(new Schema(type, former.type().declarations()), new Schema(type, later)));
+    }
+
+    private Change change(Version writer, Root written, String part) {
+        TypeRef whole = written.type().root();
+        String name = Wording.type(whole);
+        String copy = whole instanceof TypeRef.Named
+                ? "a copy of the former " + name + " with `@WireName(\""
+                        + whole.labels().getFirst() + "\")`"
+                : "the whole former " + name;
+        return new Change(
+                written.scope(writer.section()),
+                Change.Effect.REDEFINES,
+                new Evidence.OfType(part),
+                Wording.type(part) + " has a migration that can never run on the "
+                        + written.role().name().toLowerCase(Locale.ROOT) + " " + name
+                        + ", because it converts only whole "
+                        + (former.role() == Change.Role.STATE ? "states" : "messages, jobs and answers"),
+                "Add " + Wording.migration(written.role()) + " from " + copy
+                        + (whole.labels().contains(part) ? "" : ", which holds the former " + Wording.type(part))
+                        + (isUnchanged() ? ". Give each field that it changes a new name in today's record" : "")
+                        + (canRun() ? "" : ". Delete the migration that cannot run, unless another database needs it"));
+    }
+
+    /// The declared types in a value at any depth, and its own.
+    private static Set<String> partsOf(Schema whole) {
+        Set<String> parts = new TreeSet<>();
+        addParts(whole.root(), whole, parts);
+        return parts;
+    }
+
+    private static void addParts(TypeRef type, Schema whole, Set<String> parts) {
+        keysOf(type).forEach(key -> {
+            if (parts.add(key) && whole.declaration(key) instanceof Declaration.Fields record) {
+                record.fields().forEach(field -> addParts(field.type(), whole, parts));
+            }
+        });
+    }
+
+    private static Stream<String> keysOf(TypeRef type) {
+        return switch (type) {
+            case TypeRef.Scalar _ -> Stream.empty();
+            case TypeRef.Container container -> container.arguments().stream().flatMap(NestedMigration::keysOf);
+            case TypeRef.Named named -> named.cases().stream();
+        };
+    }
+}

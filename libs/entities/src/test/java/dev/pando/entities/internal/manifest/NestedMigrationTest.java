@@ -1,0 +1,111 @@
+package dev.pando.entities.internal.manifest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.internal.manifest.Change;
+import dev.pando.core.internal.manifest.ManifestText;
+import dev.pando.core.internal.manifest.SkippedMigrations;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Migrations of `Money`, which is a part of `Due`. Each build is given by the lines of its manifest.
+final class NestedMigrationTest {
+
+    private static final String REQUEST = "request [Due] void;";
+    private static final String DUE = "record Due; field money [Money];";
+    private static final String CENTS = "record Money; field amount long;";
+    private static final String EUROS = "record Money; field amount BigDecimal;";
+    private static final String OF_PART = "message-migration [Money];" + CENTS;
+    private static final String OF_WHOLE = "message-migration [Due];" + DUE + CENTS;
+
+    private static BuildLog deploy(String... builds) {
+        var log = new BuildLog();
+        for (String build : builds) {
+            log = log.followedBy(ManifestText.read(("format 1; entity Payout Payout;" + build).replace(';', '\n')));
+        }
+        return log;
+    }
+
+    private static List<Change> refusals(String... builds) {
+        BuildLog log = deploy(builds);
+        return log.unverifiedChanges(log.last().orElseThrow()).stream()
+                .filter(Change::isBreaking)
+                .toList();
+    }
+
+    private static List<String> warnings(String... builds) {
+        BuildLog.Build last = deploy(builds).last().orElseThrow();
+        return SkippedMigrations.warnings(last.version("Payout"), last.manifest())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "state [Due], state, migrations",
+        "request [Due] void, message, messageMigrations",
+        "job [Due] void, message, messageMigrations",
+        "request [Get] [Due]; record Get, message, messageMigrations"
+    })
+    void aMigrationOfAPartIsRefusedAndOneOfTheWholeIsAccepted(String root, String list, String method) {
+        String types = root + ";" + DUE;
+        String remedied = types + EUROS + OF_WHOLE.replace("message", list);
+
+        assertThat(refusals(types + CENTS, types + EUROS + OF_PART))
+                .singleElement()
+                .extracting(Change::remedy)
+                .asString()
+                .contains("`" + method + "()`", "`@WireName(\"Due\")`");
+        assertThat(refusals(types + CENTS, remedied)).isEmpty();
+        assertThat(warnings(types + CENTS, remedied)).isEmpty();
+    }
+
+    @Test
+    void aLoggedMigrationOrAnEmptyLogOnlyWarns() {
+        String second = REQUEST + DUE + EUROS + OF_PART;
+        String[] builds = {REQUEST + DUE + CENTS, second, "state long;" + second};
+
+        assertThat(refusals(builds)).isEmpty();
+        assertThat(warnings(builds)).singleElement().asString().contains("can never run on the message Due");
+        assertThat(warnings(second)).isEqualTo(warnings(builds));
+        assertThat(warnings(REQUEST + DUE + CENTS + OF_WHOLE))
+                .singleElement()
+                .asString()
+                .contains("equals today's");
+    }
+
+    @Test
+    void aMigrationOfAnAnswerConcernsAPartOnlyIfItRetypesIt() {
+        String types = "request [Due] [Money];" + DUE;
+
+        assertThat(refusals(types + CENTS, types + EUROS + OF_PART)).hasSize(1);
+        assertThat(refusals(types + CENTS, types + EUROS + OF_PART + OF_WHOLE)).isEmpty();
+        assertThat(refusals(types + CENTS, "request [Due] String;" + DUE + CENTS + OF_PART))
+                .isEmpty();
+    }
+
+    @Test
+    void aMigrationMayWrapItsFormerType() {
+        String wrapped = "state [Due];" + DUE + CENTS + "state-migration [Money];" + CENTS;
+
+        assertThat(refusals("state [Money];" + CENTS, wrapped)).isEmpty();
+        assertThat(warnings(wrapped)).isEmpty();
+    }
+
+    @Test
+    void aMigrationOfTheWholeNeedsTheFormerPart() {
+        String dated = REQUEST + DUE + "field day int;" + EUROS;
+
+        assertThat(refusals(REQUEST + DUE + CENTS, dated + OF_PART + OF_WHOLE.replace(CENTS, EUROS)))
+                .hasSize(1);
+    }
+
+    @Test
+    void anotherKindMayMigrateAJob() {
+        String job = "job [Due] [Money];" + DUE;
+
+        assertThat(refusals(job + CENTS, job + EUROS + OF_PART + "entity Bank Bank;" + OF_WHOLE))
+                .isEmpty();
+    }
+}
