@@ -317,10 +317,10 @@ public final class Rules {
                 && internal.getName().startsWith("dev.pando.observer.internal.Schedules")) {
             return true;
         }
-        String owner =
-                internal.getPackageName().equals("dev.pando.sql.internal.entities") && !user.startsWith("dev.pando.sql")
-                        ? "dev.pando.entities"
-                        : module(internal);
+        String owner = internal.getPackageName().matches("dev\\.pando\\.sql\\.internal\\.(entities|locks)")
+                        && !user.startsWith("dev.pando.sql")
+                ? "dev.pando.entities"
+                : module(internal);
         boolean ofEntities = user.matches("dev\\.pando(\\.observer\\.entities|\\.bench\\.entities)?");
         return user.startsWith(owner) || (ofEntities && owner.equals("dev.pando.entities"));
     }

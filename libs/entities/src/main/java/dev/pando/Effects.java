@@ -111,6 +111,10 @@ public final class Effects<M> {
     /// Runs a statement on the application's tables, in the transaction that stores the state. If the database refuses
     /// it, the request fails with the database's message and SQLState, and nothing has changed.
     ///
+    /// **A table whose triggers or defaults depend on the transaction needs [code][#write(SqlWork)]**, as many
+    /// audit and history tables do. Plain statements of different entities share a transaction, and so its id,
+    /// its `now()` and the local settings that a trigger makes.
+    ///
     /// ```java
     /// record Stock(String id) implements Entity<Stock.Count, Long> {
     ///     record Count(long pieces) {}
@@ -136,6 +140,9 @@ public final class Effects<M> {
 
     /// As [#write(String, Object...)], for code on the transaction's connection. In Spring Boot, repositories and
     /// `JdbcClient` join that transaction.
+    ///
+    /// The request has a transaction of its own. At a busy row it also needs a connection of its own, so the
+    /// size of the pool limits the rate of such requests.
     ///
     /// The code runs again after a conflict, so it must change nothing but the database. It cannot call entities or
     /// add effects.

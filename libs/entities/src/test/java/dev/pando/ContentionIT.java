@@ -40,7 +40,7 @@ final class ContentionIT {
                 Role role = shape.arrivals.get(i).role();
                 String row = shape + " | " + role + " | Pando: " + pando.get(i) + " | JDBC: " + jdbc.get(i);
                 IO.println(row);
-                if (role != Role.STUCK) {
+                if (role != Role.STUCK && role != Role.EXCESS) {
                     softly.assertThat(pando.get(i).failed())
                             .as(row)
                             .isLessThanOrEqualTo(

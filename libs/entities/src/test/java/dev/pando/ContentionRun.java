@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.ContentionShape.Arrivals;
 import dev.pando.ContentionShape.Rival;
+import dev.pando.ContentionShape.Role;
 import dev.pando.core.Step;
+import dev.pando.entities.internal.base.Problems;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.sql.SqlErrors;
@@ -25,16 +27,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
-/// One [ContentionShape] on a database of its own, with entities or with plain JDBC. Each node has a pool of ten.
+/// One [ContentionShape] on a database of its own, with entities or with plain JDBC.
 final class ContentionRun implements AutoCloseable {
 
     private static final Duration LENGTH = Duration.ofSeconds(45);
 
     /// Pando's default.
     private static final Duration DEADLINE = Duration.ofSeconds(15);
+
+    private static final String FOREIGN_KEY_VIOLATION = "violates foreign key constraint";
 
     record Order(int id) implements Entity<Order.Place, Boolean> {
         record Place(List<String> statements, boolean isCode) implements Ask<Order, Void> {}
@@ -85,6 +88,7 @@ final class ContentionRun implements AutoCloseable {
         for (int i = 0; i < shape.nodes; i++) {
             var pool = new HikariDataSource();
             pool.setJdbcUrl(url);
+            pool.setMaximumPoolSize(hasEntities ? shape.poolSize : shape.controlPoolSize());
             pool.setConnectionTimeout(DEADLINE.toMillis());
             pools.add(pool);
             if (hasEntities) {
@@ -112,6 +116,9 @@ final class ContentionRun implements AutoCloseable {
         ended.countDown();
         var _ = await(rivals);
         assertThat(Jdbc.column(this::connect, "select id from orders")).containsAll(confirmed);
+        assertThat(Jdbc.column(this::connect, "select id from changes join actors using (tx) where actor <> id"))
+                .as("the changes that the audit trail gives to another actor")
+                .isEmpty();
         if (!nodes.isEmpty()) {
             assertThat(Jdbc.number(
                             this::connect,
@@ -149,14 +156,21 @@ final class ContentionRun implements AutoCloseable {
             NANOSECONDS.sleep(start + (long) (i * 1e9 / arrivals.perSecond()) - System.nanoTime());
             orders.add(threads.submit(() -> place(lastOrder.incrementAndGet(), arrivals)));
         }
+        if (arrivals.role() == Role.EXCESS && !nodes.isEmpty()) {
+            assertThat(nodes.getFirst().runtime().inspector().problems(Problems.Type.FAILING))
+                    .anyMatch(
+                            problem -> problem.contains("stock") && problem.contains("the pool of " + shape.poolSize));
+        }
         return new Latencies(await(orders).stream().sorted().toList());
     }
 
     private long place(int id, Arrivals arrivals) {
-        List<String> statements = Stream.concat(
-                        Stream.of("insert into orders values (#)"), arrivals.statements().stream())
-                .map(sql -> sql.replace("#", Integer.toString(id)))
-                .toList();
+        List<String> statements = new ArrayList<>(List.of("insert into orders values (#)"));
+        if (arrivals.isCode()) {
+            statements.addFirst("insert into actors (actor) values (#) on conflict do nothing");
+        }
+        statements.addAll(arrivals.statements());
+        statements.replaceAll(sql -> sql.replace("#", Integer.toString(id)));
         long start = System.nanoTime();
         try {
             if (nodes.isEmpty()) {
@@ -165,9 +179,11 @@ final class ContentionRun implements AutoCloseable {
                 nodes.get(id % shape.nodes)
                         .call(new Order(id), new Order.Place(statements, arrivals.isCode()), DEADLINE);
             }
-        } catch (SQLException | EntityException _) {
-            return DEADLINE.toMillis();
+        } catch (SQLException | EntityException e) {
+            boolean isExpected = arrivals.role() == Role.REFUSED && e.toString().contains(FOREIGN_KEY_VIOLATION);
+            return isExpected ? NANOSECONDS.toMillis(System.nanoTime() - start) : DEADLINE.toMillis();
         }
+        assertThat(arrivals.role()).as("the role of a confirmed order").isNotEqualTo(Role.REFUSED);
         confirmed.add(Integer.toString(id));
         return NANOSECONDS.toMillis(System.nanoTime() - start);
     }

@@ -5,7 +5,7 @@ import java.util.List;
 /// The ways in which orders meet locks, for [ContentionIT].
 ///
 /// In a statement, `#` is the number of the order, and so a row that nobody else uses. Each order first inserts its
-/// number into `orders`.
+/// number into `orders`, which has an audit trigger. Code also notes its order as the actor of its transaction.
 @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
 enum ContentionShape {
     BUSY_ROW(1, List.of(busy(4, 25, take("0"))), contenders(50, take("0")), bystanders(5, take("#"))),
@@ -13,8 +13,74 @@ enum ContentionShape {
     BUSY_ROW_IN_CODE(
             1,
             List.of(busy(4, 25, take("0"))),
-            contenders(50, take("0")).inCode(),
+            contenders(15, take("0")).inCode(),
             bystanders(5, take("#")).inCode()),
+    OVERLOADED_ROW_IN_CODE(
+            1,
+            List.of(busy(4, 100, take("0"))),
+            excess(15, take("0")).inCode(),
+            bystanders(5, take("#")).inCode()),
+    BUSY_ROW_IN_CODE_WITH_LARGE_POOL(
+            1,
+            40,
+            List.of(busy(4, 100, take("0"))),
+            contenders(25, take("0")).inCode(),
+            bystanders(5, take("#")).inCode()),
+    TENANTS(
+            1,
+            24,
+            List.of(busy(4, 100, take("0"))),
+            contenders(15, enterTenant(), take("0"), invoice()),
+            bystanders(5, enterTenant(), take("#"), invoice())),
+    REFUSALS_IN_CODE(
+            1,
+            24,
+            List.of(busy(4, 100, take("0"))),
+            refused(12, take("0"), visit("-9")).inCode(),
+            contenders(3, take("0")).inCode(),
+            bystanders(5, take("#")).inCode()),
+    REFUSALS(
+            1,
+            List.of(busy(4, 100, take("0"))),
+            refused(1, take("0"), visit("-9")),
+            refused(1, take("0"), "insert into reviews values (-9)"),
+            contenders(20, take("0")),
+            bystanders(5, take("#"))),
+    SLOW_HOLDERS_BEHIND_SHARED_ROW(
+            1,
+            List.of(busy(2, 1200, bill("0"))),
+            contenders(0.25, take("0"), bill("0")),
+            bystanders(5, take("0"), bill("#"))),
+    SLOW_HOLDERS_BEHIND_SHARED_ROW_IN_CODE(
+            1,
+            24,
+            List.of(busy(2, 600, bill("0"))),
+            contenders(0.25, take("0"), bill("0")).inCode(),
+            bystanders(5, take("0"), bill("#")).inCode()),
+    SLOWEST_HOLDER_BEHIND_SHARED_ROW(
+            1,
+            List.of(busy(1, 3000, bill("0"))),
+            contenders(0.25, take("0"), bill("0")),
+            bystanders(2, take("0"), bill("#"))),
+    SLOWEST_HOLDERS_IN_CODE(
+            1,
+            24,
+            List.of(busy(2, 3000, take("0"))),
+            contenders(1, take("0")).inCode(),
+            bystanders(5, take("#")).inCode()),
+    BUSY_ROW_BESIDE_LOCKED_ROW_IN_CODE(
+            1,
+            24,
+            List.of(busy(4, 100, take("0")), forever(take("-1"))),
+            contenders(10, take("0")).inCode(),
+            stuck(3, take("-1")).inCode(),
+            bystanders(5, take("#")).inCode()),
+    LOCKED_ROW_BEHIND_SHARED_ROW_IN_CODE(
+            1,
+            24,
+            List.of(forever(bill("0"))),
+            stuck(1, take("0"), bill("0")).inCode(),
+            bystanders(5, take("0"), bill("#")).inCode()),
     BUSY_PARENT(
             2,
             List.of(
@@ -62,6 +128,12 @@ enum ContentionShape {
         create table customers (id int primary key, bills int);
         create table visits (customer int references customers);
         create table reviews (customer int references customers initially deferred);
+        create table invoices (id int, tenant int default current_setting('app.tenant')::int, check (tenant = id));
+        create table actors (tx bigint primary key default txid_current(), actor int);
+        create table changes (tx bigint default txid_current(), id int);
+        create function audit() returns trigger language plpgsql
+            as 'begin insert into changes (id) values (new.id); return new; end';
+        create trigger audit after insert on orders for each row execute function audit();
         insert into stock select generate_series(-3, 3000), 0;
         insert into customers select generate_series(-1, 3000), 0
         """;
@@ -69,6 +141,10 @@ enum ContentionShape {
     enum Role {
         /// Needs a lock that changes hands.
         CONTENDER,
+        /// A contender that violates a constraint, and fails unless it gets that refusal.
+        REFUSED,
+        /// A contender that arrives faster than the pool can serve it.
+        EXCESS,
         /// Needs a lock that is never freed.
         STUCK,
         /// Needs no lock of a [Rival].
@@ -86,13 +162,26 @@ enum ContentionShape {
     record Rival(int connections, String first, long holdMillis, String second, long restMillis) {}
 
     final int nodes;
+    final int poolSize;
     final List<Rival> rivals;
     final List<Arrivals> arrivals;
 
     ContentionShape(int nodes, List<Rival> rivals, Arrivals... arrivals) {
+        this(nodes, 10, rivals, arrivals);
+    }
+
+    ContentionShape(int nodes, int poolSize, List<Rival> rivals, Arrivals... arrivals) {
+        this.poolSize = poolSize;
         this.nodes = nodes;
         this.rivals = rivals;
         this.arrivals = List.of(arrivals);
+    }
+
+    /// Writes that wait alone compete with as many connections of plain JDBC as may wait.
+    int controlPoolSize() {
+        boolean waitsAlone = arrivals.stream()
+                .anyMatch(each -> each.isCode() || each.statements().contains(enterTenant()));
+        return waitsAlone ? (poolSize - 3) / 2 : poolSize;
     }
 
     private static Rival busy(int connections, long holdMillis, String sql) {
@@ -107,12 +196,28 @@ enum ContentionShape {
         return new Arrivals(Role.CONTENDER, perSecond, List.of(statements), false);
     }
 
+    private static Arrivals refused(double perSecond, String... statements) {
+        return new Arrivals(Role.REFUSED, perSecond, List.of(statements), false);
+    }
+
+    private static Arrivals excess(double perSecond, String... statements) {
+        return new Arrivals(Role.EXCESS, perSecond, List.of(statements), false);
+    }
+
     private static Arrivals stuck(double perSecond, String... statements) {
         return new Arrivals(Role.STUCK, perSecond, List.of(statements), false);
     }
 
     private static Arrivals bystanders(double perSecond, String... statements) {
         return new Arrivals(Role.BYSTANDER, perSecond, List.of(statements), false);
+    }
+
+    private static String enterTenant() {
+        return "select set_config('app.tenant', '#', true)";
+    }
+
+    private static String invoice() {
+        return "insert into invoices values (#)";
     }
 
     private static String take(String id) {

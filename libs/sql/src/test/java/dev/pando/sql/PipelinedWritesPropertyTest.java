@@ -149,7 +149,7 @@ final class PipelinedWritesPropertyTest {
                 Write.TIMEOUT_MAX,
                 Write.TIMEOUT_MAX,
                 Write.TIMEOUT_MAX,
-                false,
+                Optional.empty(),
                 Collections.nCopies(inParts ? sql.size() : 0, 1)));
         return operations;
     }

@@ -244,7 +244,8 @@ final class PostgresEntityFaultsTest {
         List<Write> sql = IntStream.range(0, statements)
                 .<Write>mapToObj(i -> Write.Statement.of("insert into audit values (?, " + i + ")", i))
                 .toList();
-        var writes = new Operation.Writes(sql, LEASE, Write.TIMEOUT_MAX, Write.TIMEOUT_MAX, false, List.of());
+        var writes =
+                new Operation.Writes(sql, LEASE, Write.TIMEOUT_MAX, Write.TIMEOUT_MAX, Optional.empty(), List.of());
         StallingSockets.ROUND_TRIPS.remove();
 
         assertThat(store.execute(ANN, NOW, List.of(write(KEY, token), writes))).containsOnly(new Result.Done());

@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -147,7 +148,7 @@ final class StalledSessionsTest {
         return store.execute(
                 HOLDER,
                 Instant.EPOCH,
-                List.of(new Operation.Writes(List.of(sql), timeout, timeout, timeout, false, List.of())));
+                List.of(new Operation.Writes(List.of(sql), timeout, timeout, timeout, Optional.empty(), List.of())));
     }
 
     private Future<?> executeAsync(DataSource source, String sql) {

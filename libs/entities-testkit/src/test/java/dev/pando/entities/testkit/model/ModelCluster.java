@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -116,8 +117,8 @@ final class ModelCluster implements AutoCloseable {
         }
         var sql = all.sql()
                 .subList(all.sql().size() - all.parts().getLast(), all.sql().size());
-        var last =
-                new Operation.Writes(sql, all.lockTimeout(), all.statementTimeout(), all.timeout(), false, List.of());
+        var last = new Operation.Writes(
+                sql, all.lockTimeout(), all.statementTimeout(), all.timeout(), Optional.empty(), List.of());
         var results = new ArrayList<>(transaction.apply(List.of(batch.getFirst(), batch.get(batch.size() - 2), last)));
         Result others =
                 results.getLast() instanceof Result.Done ? new Result.Skipped(new Result.Locked()) : results.getLast();

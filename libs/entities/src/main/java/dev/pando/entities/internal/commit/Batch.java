@@ -2,15 +2,24 @@ package dev.pando.entities.internal.commit;
 
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Write;
+import dev.pando.sql.internal.locks.LockWaitPolicy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The contents of one transaction.
 ///
 /// @param lockTimeout for the application's SQL
 /// @param inParts whether it skips the writes that fail, see [Operation.Writes#parts]
-record Batch(int lane, Stage stage, List<Submission> submissions, Duration lockTimeout, boolean inParts) {
+/// @param turn present in [Stage#LOCK_WAIT]
+record Batch(
+        int lane,
+        Stage stage,
+        List<Submission> submissions,
+        Duration lockTimeout,
+        boolean inParts,
+        Optional<LockTurn> turn) {
 
     /// PostgreSQL caches 64 subtransactions of a session. More slow down the snapshots of all sessions.
     static final int PARTS_MAX = 50;
@@ -27,7 +36,7 @@ record Batch(int lane, Stage stage, List<Submission> submissions, Duration lockT
     }
 
     Batch with(List<Submission> others) {
-        return new Batch(lane, stage, others, lockTimeout, inParts);
+        return new Batch(lane, stage, others, lockTimeout, inParts, turn);
     }
 
     /// Whether further operations may join it.
@@ -44,7 +53,7 @@ record Batch(int lane, Stage stage, List<Submission> submissions, Duration lockT
                     lockTimeout,
                     stage == Stage.SHARED ? SHARED_STATEMENT_TIMEOUT : Write.TIMEOUT_MAX,
                     stage == Stage.SHARED ? SHARED_TIMEOUT : Write.TIMEOUT_MAX,
-                    stage == Stage.LOCK_WAIT,
+                    turn.map(LockWaitPolicy.class::cast),
                     inParts ? submissions.stream().map(Submission::statements).toList() : List.of()));
         }
         return operations;

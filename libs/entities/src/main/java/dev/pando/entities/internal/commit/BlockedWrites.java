@@ -1,7 +1,10 @@
 package dev.pando.entities.internal.commit;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.sql.internal.entities.Write;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,14 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The writes that have met a lock, and the order of their attempts. It does no I/O.
 ///
-/// An attempt has one leader, which waits for its locks, and followers, which run afterwards and do not wait. So one
-/// turn at a busy row serves all its writes. Nobody knows which locks are busy and which stay locked, but the longer a
-/// write has waited in vain, the less it promises. So recent writes go by least attained service. Old ones have a queue
-/// of their own and go in rotation, so they neither starve nor crowd out the recent ones.
+/// An attempt with plain statements has one leader, which waits for its locks, and followers, which run
+/// afterwards and do not wait. So one turn at a busy row serves all its writes. Any other write waits alone, and
+/// gets its speed from further lanes, as many as the pool allows.
+///
+/// The longer a write has waited in vain, the less it promises. So recent writes go first. Old ones have a queue
+/// of their own and go in rotation, so they neither starve nor crowd out the recent ones. A write that has lost a
+/// turn is *stuck* until that lock's holder ends, and only one lane gives turns to stuck writes.
 final class BlockedWrites {
 
     private static final Duration RECENT_AGE_MAX = Duration.ofSeconds(10);
@@ -34,21 +43,46 @@ final class BlockedWrites {
     /// A turn ends early if it delays others. They need the rest of this time to catch up.
     private static final Duration LOST_TURN_INTERVAL = Duration.ofSeconds(4);
 
+    /// After a turn has blocked other sessions, its kind keeps to the common lanes until past its lane's next
+    /// turn.
+    private static final Duration THROTTLE_TIME = LOST_TURN_INTERVAL.plusSeconds(1);
+
+    private static final int OLDEST_LANE = Stage.LANES.size();
+
+    /// The lanes for all writes. Further ones serve only those that wait alone.
+    private static final int COMMON_LANES = 3;
+
     private static final Comparator<Long> BY_TIME = (a, b) -> Long.signum(a - b);
     private static final Comparator<Submission> BY_SERVICE = Comparator.comparing(write -> write.waited);
 
     /// Each kind has its own queues, because a locked table stops all its entities.
-    private record QueueId(String kind, boolean isRecent) {}
+    private record QueueId(String kind, boolean shares, boolean isRecent) {}
 
     /// No queue in it is empty.
     private final SequencedMap<QueueId, SequencedSet<Submission>> queues = new LinkedHashMap<>();
 
     private final Map<Integer, Long> restEndsByLane = new HashMap<>();
     private final Map<String, Long> lostTurnsByKind = new HashMap<>();
+    private final Map<String, Long> throttleEndsByKind = new HashMap<>();
+    private final Map<QueueId, Long> lastTurnsByQueue = new HashMap<>();
+    private final LockHolders holders;
+    private long turns;
+
+    BlockedWrites(LockHolders holders) {
+        this.holders = holders;
+    }
 
     void add(Submission write, long nowNanos) {
-        var id = new QueueId(write.kind(), nowNanos - write.sinceNanos < RECENT_AGE_MAX.toNanos());
+        var id = new QueueId(write.kind(), write.shares, isRecent(write, nowNanos));
         queues.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(write);
+    }
+
+    private static boolean isRecent(Submission write, long nowNanos) {
+        return nowNanos - write.sinceNanos < RECENT_AGE_MAX.toNanos();
+    }
+
+    private boolean isStuck(Submission write) {
+        return write.hasLostTurn && !holders.haveEnded(write.lostTo);
     }
 
     /// Shortens the lock timeout of a single write, so that those behind it are tried soon however many they are.
@@ -60,6 +94,11 @@ final class BlockedWrites {
         return queues.isEmpty();
     }
 
+    /// Whether recent writes of a kind wait for connections of their own.
+    boolean hasBacklog(String kind) {
+        return queues.containsKey(new QueueId(kind, false, true));
+    }
+
     /// The queues take turns. There must be a write.
     Batch takeRetry(int lane) {
         QueueId id = queues.firstEntry().getKey();
@@ -69,31 +108,75 @@ final class BlockedWrites {
         Duration timeout = leader.shares ? RETRY_LOCK_TIMEOUT : shareOfRound(RETRY_LOCK_TIMEOUT, queue.size());
         // After a lost turn the lock is probably not merely busy, and a wait would only hold earlier rows.
         boolean waits = !(leader.shares && leader.hasLostTurn);
-        return take(lane, Stage.RETRY, leader, leader.shares, waits ? timeout : Batch.NO_WAIT);
+        return new Batch(
+                lane,
+                Stage.RETRY,
+                take(Stage.RETRY, leader, leader.shares),
+                waits ? timeout : Batch.NO_WAIT,
+                true,
+                Optional.empty());
     }
 
-    /// Gives a turn to the write that has had none for longest. After a lost turn it goes without followers, for whose
-    /// sake the turn could end early again.
-    Optional<Batch> takeLockWaitOfOldest(int lane, long nowNanos) {
-        return candidates(lane, nowNanos)
-                .flatMap(queue -> queue.getValue().stream())
+    /// Gives a turn to a free lane. The highest go first, which leaves the common lanes to the writes that need
+    /// them.
+    ///
+    /// @param connections on which writes may wait. The store refuses the turns that a small pool cannot afford
+    Optional<Batch> takeLockWait(BitSet busyLanes, int connections, long nowNanos) {
+        IntPredicate isFree =
+                lane -> !busyLanes.get(lane) && restEndsByLane.getOrDefault(lane, nowNanos) - nowNanos <= 0;
+        Predicate<QueueId> needsConnections =
+                id -> !id.shares() && throttleEndsByKind.getOrDefault(id.kind(), nowNanos) - nowNanos <= 0;
+        return findLane(COMMON_LANES, connections, isFree)
+                .flatMap(lane -> takePromising(lane, needsConnections, nowNanos))
+                .or(() -> findLane(1, COMMON_LANES, isFree).flatMap(lane -> takePromising(lane, _ -> true, nowNanos)))
+                .or(() -> findLane(0, 1, isFree).flatMap(this::takeOldest));
+    }
+
+    private static Optional<Integer> findLane(int from, int until, IntPredicate isFree) {
+        return IntStream.range(OLDEST_LANE + from, OLDEST_LANE + until)
+                .filter(isFree)
+                .boxed()
+                .findFirst();
+    }
+
+    /// Gives a turn to the write that has had none for longest.
+    private Optional<Batch> takeOldest(int lane) {
+        return queues.values().stream()
+                .flatMap(Collection::stream)
                 .min(Comparator.comparing(this::eligibleSince, BY_TIME)
                         .thenComparing(write -> write.starvingSinceNanos, BY_TIME))
-                .map(leader -> takeLockWait(lane, leader));
+                .map(leader -> takeTurn(lane, leader));
     }
 
-    /// Gives a recent write its first turn. So locks that are never freed soon occupy only one connection.
-    Optional<Batch> takeLockWaitOfRecent(int lane, long nowNanos) {
-        return candidates(lane, nowNanos)
-                .filter(queue -> queue.getKey().isRecent())
-                .flatMap(queue -> queue.getValue().stream())
-                .filter(write -> !write.hasLostTurn)
-                .min(BY_SERVICE)
-                .map(leader -> takeLockWait(lane, leader));
+    /// Gives a turn to a write that is not stuck. The recent queues go in rotation, and then the old ones.
+    private Optional<Batch> takePromising(int lane, Predicate<QueueId> admits, long nowNanos) {
+        List<QueueId> order = queues.keySet().stream()
+                .filter(admits)
+                .sorted(Comparator.comparing((QueueId id) -> !id.isRecent())
+                        .thenComparingLong(id -> lastTurnsByQueue.getOrDefault(id, 0L)))
+                .toList();
+        for (QueueId id : order) {
+            Optional<Submission> leader = promisingLeader(id, nowNanos);
+            if (leader.isPresent()) {
+                lastTurnsByQueue.put(id, ++turns);
+                return Optional.of(takeTurn(lane, leader.get()));
+            }
+        }
+        return Optional.empty();
     }
 
-    private Stream<Map.Entry<QueueId, SequencedSet<Submission>>> candidates(int lane, long nowNanos) {
-        return restEndsByLane.getOrDefault(lane, nowNanos) - nowNanos > 0 ? Stream.empty() : queues.entrySet().stream();
+    /// Writes that wait alone go in the order of their arrival. The best leader of others is one whose lock has
+    /// proved busy, and then a recent one with the least attained service.
+    private Optional<Submission> promisingLeader(QueueId id, long nowNanos) {
+        Stream<Submission> candidates = requireNonNull(queues.get(id)).stream().filter(write -> !isStuck(write));
+        if (id.shares()) {
+            return candidates
+                    .filter(write -> id.isRecent() || write.hasLostTurn)
+                    .min(Comparator.comparing((Submission write) -> !write.hasLostTurn)
+                            .thenComparing(BY_SERVICE));
+        }
+        return candidates.min(Comparator.comparing((Submission write) -> !isRecent(write, nowNanos))
+                .thenComparing(write -> write.sinceNanos, BY_TIME));
     }
 
     /// A lost turn counts for all writes of its kind, or a locked table would get a turn for each of its entities.
@@ -102,18 +185,21 @@ final class BlockedWrites {
         return lost - write.starvingSinceNanos > 0 ? lost : write.starvingSinceNanos;
     }
 
-    private Batch takeLockWait(int lane, Submission leader) {
-        return take(lane, Stage.LOCK_WAIT, leader, leader.shares && !leader.hasLostTurn, LOCK_WAIT_TIMEOUT);
+    /// A stuck write goes without followers, for whose sake the turn could end early again.
+    private Batch takeTurn(int lane, Submission leader) {
+        List<Submission> taken = take(Stage.LOCK_WAIT, leader, leader.shares && !isStuck(leader));
+        var turn = new LockTurn(holders, taken, lane == OLDEST_LANE);
+        return new Batch(lane, Stage.LOCK_WAIT, taken, LOCK_WAIT_TIMEOUT, true, Optional.of(turn));
     }
 
-    private Batch take(int lane, Stage stage, Submission leader, boolean hasFollowers, Duration lockTimeout) {
+    private List<Submission> take(Stage stage, Submission leader, boolean hasFollowers) {
         var source = queues.entrySet().stream()
                 .filter(queue -> queue.getValue().contains(leader))
                 .findFirst()
                 .orElseThrow();
         SequencedSet<Submission> queue = source.getValue();
         queue.remove(leader);
-        Stream<Submission> followers = hasFollowers ? queue.stream().filter(write -> write.shares) : Stream.empty();
+        Stream<Submission> followers = hasFollowers ? queue.stream() : Stream.empty();
         List<Submission> taken = stage.fill(
                 Stream.concat(Stream.of(leader), source.getKey().isRecent() ? followers.sorted(BY_SERVICE) : followers)
                         .limit(Batch.PARTS_MAX));
@@ -122,16 +208,23 @@ final class BlockedWrites {
             write.waited = write.waited.plus(write.equals(leader) ? RETRY_LOCK_TIMEOUT : Batch.NO_WAIT);
         }
         queues.values().removeIf(Collection::isEmpty);
-        return new Batch(lane, stage, taken, lockTimeout, true);
+        return taken;
     }
 
     /// Notes a turn whose leader has not got its lock.
-    void lostTurn(Batch turn, long startNanos, long nowNanos) {
-        Submission leader = turn.submissions().getFirst();
+    void lostTurn(Batch batch, long startNanos, long nowNanos) {
+        LockTurn turn = batch.turn().orElseThrow();
+        Submission leader = batch.submissions().getFirst();
         leader.hasLostTurn = true;
+        leader.lostTo = turn.lastHolders();
         leader.starvingSinceNanos = nowNanos;
         lostTurnsByKind.put(leader.kind(), nowNanos);
-        rest(turn.lane(), startNanos);
+        if (turn.gaveWay() == LockTurn.GaveWay.TO_OTHER_SESSIONS) {
+            throttleEndsByKind.put(leader.kind(), nowNanos + THROTTLE_TIME.toNanos());
+        }
+        if (turn.gaveWay() != LockTurn.GaveWay.TO_OTHER_TURNS) {
+            rest(batch.lane(), startNanos);
+        }
     }
 
     void rest(int lane, long sinceNanos) {

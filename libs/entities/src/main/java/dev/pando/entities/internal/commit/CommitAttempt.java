@@ -7,7 +7,6 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
 import dev.pando.sql.internal.entities.Write;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -90,7 +89,9 @@ final class CommitAttempt implements ProcessBody {
         boolean hasSql = batch.stage().runsApplicationSql();
         prepareCode();
         try {
-            List<Result> results = database.restores().execute(database, batch.lane(), batch.operations());
+            List<Result> results = batch.stage() == Stage.LOCK_WAIT
+                    ? database.restores().executeLockWait(database, batch.operations())
+                    : database.restores().execute(database, batch.lane(), batch.operations());
             return switch (results.getFirst()) {
                 case Result.Rewound _, Result.Locked _, WriteFailed _ -> new RolledBack(results.getFirst());
                 case Result.Fenced fenced when hasSql -> new RolledBack(fenced);
@@ -122,14 +123,12 @@ final class CommitAttempt implements ProcessBody {
     }
 
     private void prepareCode() {
-        Duration timeout = Write.TIMEOUT_MAX;
         for (Submission submission : batch.submissions()) {
             for (Write write : submission.sql) {
                 if (write instanceof Write.Code code) {
-                    code.prepare(timeout);
+                    code.prepare();
                 }
             }
-            timeout = Write.FOLLOWER_TIMEOUT;
         }
     }
 

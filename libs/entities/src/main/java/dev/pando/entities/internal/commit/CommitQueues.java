@@ -3,10 +3,11 @@ package dev.pando.entities.internal.commit;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
-import dev.pando.sql.internal.entities.Write;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 
 /*
  * Problem.   A transaction for each operation is slow, and a node has few connections. But any operation may be refused
@@ -33,13 +35,17 @@ import java.util.SequencedMap;
  *            their connections.
  *            Loads have a queue of their own. The store defers those that would read too much, and commits then
  *            overtake them, so turns that hold memory end before further ones get theirs.
- * Invariant. An operation is refused only for a failure that it had alone. The main lane never runs the application's
- *            SQL, and keeps the order of acquisitions and releases.
+ * Invariant. Code never shares a transaction. An operation is refused only for a failure that it had alone, or as the
+ *            first of its transaction. The main lane never runs the application's SQL, and keeps the order of
+ *            acquisitions and releases.
  */
 /// Decides which operations run next, and which run again. It does no I/O.
 final class CommitQueues {
 
     private static final Duration FIRST_LOCK_TIMEOUT = Duration.ofMillis(50);
+
+    /// Behind a backlog most first attempts are in vain, and their connections are missing in the pool.
+    private static final Duration BACKLOG_LOCK_TIMEOUT = Duration.ofMillis(10);
 
     /// A trigger for optimistic locking reports a stale version as a serialization failure, which no retry fixes.
     private static final int CONFLICT_ATTEMPTS = 10;
@@ -56,12 +62,16 @@ final class CommitQueues {
     /// No queue in it is empty.
     private final Map<Stage, SequencedMap<QueueId, Deque<Submission>>> waiting = new EnumMap<>(Stage.class);
 
-    private final BlockedWrites blocked = new BlockedWrites();
+    private final BlockedWrites blocked;
     private final Deque<Submission> loads = new ArrayDeque<>();
     private long lastGroup;
 
     /// Twice the loads that fitted last time, because the database also works for a load that it defers.
     private int loadsMax = Stage.MAIN.statementsMax;
+
+    CommitQueues(LockHolders holders) {
+        this.blocked = new BlockedWrites(holders);
+    }
 
     /// @param alone whether it needs a transaction of its own
     void add(Submission submission, boolean alone) {
@@ -72,10 +82,10 @@ final class CommitQueues {
             add(Stage.MAIN, submission);
         } else {
             submission.shares = !alone
-                    && submission.sql.stream().noneMatch(Write::needsOwnTransaction)
+                    && submission.hasOnlyPlainStatements()
                     && submission.statements() <= Stage.SHARED.statementsMax
                     && submission.operation.bytes() <= Stage.SHARED.bytesMax;
-            add(submission.shares && submission.hasOnlyPlainStatements() ? Stage.SHARED : Stage.ALONE, submission);
+            add(submission.shares ? Stage.SHARED : Stage.ALONE, submission);
         }
     }
 
@@ -99,22 +109,20 @@ final class CommitQueues {
         return size;
     }
 
-    /// Removes the next transaction of a lane from the queues.
-    Optional<Batch> poll(int lane, long nowNanos) {
+    /// Removes the next transaction of one of the [Stage#LANES] from the queues.
+    Optional<Batch> poll(int lane) {
         Stage stage = Stage.LANES.get(lane);
         if (size(stage) > 0) {
             return Optional.of(take(lane));
         }
-        if (blocked.isEmpty()) {
-            return Optional.empty();
-        }
-        return switch (stage) {
-            case MAIN, MAIN_RETRY, SHARED -> Optional.empty();
-            case ALONE ->
-                Stage.HELPING_LANES.contains(lane) ? blocked.takeLockWaitOfRecent(lane, nowNanos) : Optional.empty();
-            case RETRY -> Optional.of(blocked.takeRetry(lane));
-            case LOCK_WAIT -> blocked.takeLockWaitOfOldest(lane, nowNanos);
-        };
+        return stage == Stage.RETRY && !blocked.isEmpty() ? Optional.of(blocked.takeRetry(lane)) : Optional.empty();
+    }
+
+    /// As [#poll], for any free lane of [Stage#LOCK_WAIT].
+    Optional<Batch> pollLockWait(BitSet busyLanes, Supplier<LockWaitLimit> limit, long nowNanos) {
+        return blocked.isEmpty()
+                ? Optional.empty()
+                : blocked.takeLockWait(busyLanes, limit.get().connections(), nowNanos);
     }
 
     /// As [#poll], without the blocked writes. The transaction may be empty.
@@ -140,10 +148,17 @@ final class CommitQueues {
                 taken.add(loads.remove());
             }
         }
-        Duration lockTimeout = inParts || !stage.runsApplicationSql()
-                ? Batch.NO_WAIT
-                : BlockedWrites.shareOfRound(FIRST_LOCK_TIMEOUT, stage == Stage.ALONE ? 1 + size(stage) : 1);
-        return new Batch(lane, stage, taken, lockTimeout, inParts);
+        Duration lockTimeout =
+                inParts || !stage.runsApplicationSql() ? Batch.NO_WAIT : firstLockTimeout(stage, taken.getFirst());
+        return new Batch(lane, stage, taken, lockTimeout, inParts, Optional.empty());
+    }
+
+    private Duration firstLockTimeout(Stage stage, Submission write) {
+        if (stage != Stage.ALONE) {
+            return FIRST_LOCK_TIMEOUT;
+        }
+        return BlockedWrites.shareOfRound(
+                blocked.hasBacklog(write.kind()) ? BACKLOG_LOCK_TIMEOUT : FIRST_LOCK_TIMEOUT, 1 + size(stage));
     }
 
     /// Queues the operations of a transaction that was rolled back, and returns true, unless its result is final.
@@ -198,7 +213,12 @@ final class CommitQueues {
         return true;
     }
 
-    /// Queues the writes that a transaction in parts has skipped.
+    /// Whether a part was refused after it had queued for its lock, and before any other part ran.
+    static boolean isFinalRefusal(Batch batch, int part, Result cause) {
+        return batch.stage() == Stage.LOCK_WAIT && part == 0 && failedAs(WriteFailed.Reason.REFUSED, cause);
+    }
+
+    /// Queues the writes that a transaction in parts has skipped, except for a [final refusal][#isFinalRefusal].
     void retrySkipped(Batch batch, List<Result> results, long startNanos, long nowNanos) {
         if (batch.stage() == Stage.LOCK_WAIT && isContention(results.getFirst())) {
             blocked.lostTurn(batch, startNanos, nowNanos);
@@ -207,7 +227,8 @@ final class CommitQueues {
         // The leader goes last, so that another write leads next.
         for (int i = 1; i <= size; i++) {
             Submission write = batch.submissions().get(i % size);
-            if (results.get(i % size) instanceof Result.Skipped(Result cause)) {
+            if (results.get(i % size) instanceof Result.Skipped(Result cause)
+                    && !isFinalRefusal(batch, i % size, cause)) {
                 if (cause instanceof Result.Locked) {
                     blocked.add(write, nowNanos);
                 } else if (batch.stage() != Stage.SHARED && failedAs(WriteFailed.Reason.REFUSED, cause)) {

@@ -99,7 +99,8 @@ public record Committer(GroupDatabase database, Claimant claimant)
         private final GroupDatabase database;
         private final Claimant claimant;
         private final Outcomes outcomes;
-        private final CommitQueues queues = new CommitQueues();
+        private final LockHolders holders = new LockHolders();
+        private final CommitQueues queues = new CommitQueues(holders);
         private final LocalShards shards = new LocalShards(this::release);
         private final Map<Pid, CommitAttempt> attempts = new LinkedHashMap<>();
         private final BitSet busyLanes = new BitSet();
@@ -112,7 +113,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
         private State(GroupDatabase database, Claimant claimant) {
             this.database = database;
             this.claimant = claimant;
-            this.outcomes = new Outcomes(database);
+            this.outcomes = new Outcomes(database, holders);
         }
 
         private void add(Submission submission, boolean alone) {
@@ -157,6 +158,7 @@ public record Committer(GroupDatabase database, Claimant claimant)
                 apply(renewed.renewal(), renewed.startNanos());
                 renewed = null;
             }
+            startLockWaits();
             for (int lane = 0; lane < Stage.LANES.size(); lane++) {
                 startIfFree(lane);
             }
@@ -175,9 +177,20 @@ public record Committer(GroupDatabase database, Claimant claimant)
             }
         }
 
+        private void startLockWaits() {
+            Optional<Batch> turn;
+            do {
+                turn = queues.pollLockWait(
+                        busyLanes,
+                        database.store()::lockWaitLimit,
+                        database.environment().nanos());
+                turn.ifPresent(this::start);
+            } while (turn.isPresent());
+        }
+
         private void startIfFree(int lane) {
             if (!busyLanes.get(lane)) {
-                queues.poll(lane, database.environment().nanos()).ifPresent(this::start);
+                queues.poll(lane).ifPresent(this::start);
             }
         }
 
@@ -246,6 +259,9 @@ public record Committer(GroupDatabase database, Claimant claimant)
                 }
                 if (result instanceof Result.Deferred) {
                     deferred.add(submission);
+                } else if (result instanceof Result.Skipped(Result cause)
+                        && CommitQueues.isFinalRefusal(batch, i, cause)) {
+                    outcomes.answer(submission, cause);
                 } else if (result instanceof Result.Skipped) {
                     submission.hasMetLock |= CommitQueues.isLocked(result);
                 } else {

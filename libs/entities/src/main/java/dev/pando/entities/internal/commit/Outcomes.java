@@ -7,6 +7,7 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
 import dev.pando.sql.internal.entities.Write;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,10 +29,12 @@ final class Outcomes {
     private static final Duration REPORT_LIFETIME = Duration.ofSeconds(15);
 
     private final GroupDatabase database;
+    private final LockHolders holders;
     private final Set<Submission> watched = new LinkedHashSet<>();
     private final LogLimiter overdueLog = new LogLimiter(LOG_INTERVAL);
 
-    Outcomes(GroupDatabase database) {
+    Outcomes(GroupDatabase database, LockHolders holders) {
+        this.holders = holders;
         this.database = database;
     }
 
@@ -109,13 +112,28 @@ final class Outcomes {
         }
     }
 
-    private static String describeWait(Submission submission) {
+    private String describeWait(Submission submission) {
         if (submission.sql.isEmpty()) {
             return "waits for a row that another session of the database has locked";
         }
         return submission.hasMetLock
                 ? "has a write that waits for a lock of another session of the database, see pg_blocking_pids"
+                        + describeLock(submission)
                 : "has a write that is slow, or waits for other writes or for the database";
+    }
+
+    private String describeLock(Submission write) {
+        String lock = holders.lastLockOf(write.kind())
+                .map(name -> ". Its kind last waited for " + name)
+                .orElse("");
+        if (write.shares) {
+            return lock;
+        }
+        LockWaitLimit limit = database.store().lockWaitLimit();
+        String pool = limit.poolSize().isPresent()
+                ? "the pool of " + limit.poolSize().getAsInt()
+                : "a data source of unknown size";
+        return lock + ". It needs its own connection, and " + pool + " lets " + limit.connections() + " wait at a time";
     }
 
     /// Returns whether the problem is new.

@@ -3,14 +3,19 @@ package dev.pando.entities.internal.commit;
 import dev.pando.core.StateStoreException;
 import dev.pando.entities.internal.base.Environment;
 import dev.pando.sql.internal.entities.Checkpoint;
+import dev.pando.sql.internal.entities.EntityStore;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +27,8 @@ import org.slf4j.LoggerFactory;
  *            number too high, which does no harm. A node that finds it too low starts a new epoch, which all other
  *            nodes notice in turn. Each then fences its own tokens, and takes higher ones.
  *            The transactions of different lanes commit in any order. So each lane stores a number of
- *            its own, and every transaction requires those of all lanes.
+ *            its own, and every transaction requires those of all lanes. The stored format has few lanes, and
+ *            a large pool lets more writes wait for locks. So those borrow a lane once they have their locks.
  * Invariant. A database goes back to a prefix of its commits. So if it has a node's last confirmed numbers, it has
  *            everything that this node has written or read under its current tokens.
  */
@@ -32,6 +38,12 @@ import org.slf4j.LoggerFactory;
 public final class RestoreDetector {
 
     private static final Logger log = LoggerFactory.getLogger(RestoreDetector.class);
+
+    /// The lowest goes first, because each lane that was ever used costs all later transactions a check.
+    private final BlockingQueue<Integer> spareLanes =
+            new PriorityBlockingQueue<>(IntStream.rangeClosed(Stage.LANES.size(), EntityStore.Holder.LANE_MAX)
+                    .boxed()
+                    .toList());
 
     // The monitor guards changes of all fields. It is never held during a transaction.
     private long confirmedNanos;
@@ -59,9 +71,7 @@ public final class RestoreDetector {
         List<Operation> batch = new ArrayList<>(operations.size() + 1);
         Operation.Verify verify;
         synchronized (this) {
-            if (!joined
-                    || operations.stream()
-                            .anyMatch(one -> one instanceof Operation.Guarded guarded && isStale(guarded.token()))) {
+            if (isRewound(operations)) {
                 return Collections.nCopies(operations.size(), new Result.Rewound());
             }
             verify = next(lane);
@@ -89,6 +99,62 @@ public final class RestoreDetector {
                 busyLanes--;
             }
         }
+    }
+
+    /// As [#execute], for a transaction of [Stage#LOCK_WAIT].
+    List<Result> executeLockWait(GroupDatabase database, List<Operation> operations) {
+        synchronized (this) {
+            if (isRewound(operations)) {
+                return Collections.nCopies(operations.size(), new Result.Rewound());
+            }
+            busyLanes++;
+        }
+        try (var lane = new BorrowedLane()) {
+            List<Result> results = database.store()
+                    .executeWrites(
+                            database.lease().holder(), database.environment().now(), lane::verify, operations);
+            if (results.getLast() instanceof Result.Done) {
+                confirm(
+                        lane.verify(),
+                        operations,
+                        results,
+                        database.environment().nanos());
+            }
+            return results;
+        } finally {
+            synchronized (this) {
+                busyLanes--;
+            }
+        }
+    }
+
+    /// Takes a spare lane at its first use. It waits only for other commits, whose time the store bounds.
+    private final class BorrowedLane implements AutoCloseable {
+
+        private Optional<Operation.Verify> verify = Optional.empty();
+
+        Operation.Verify verify() {
+            if (verify.isEmpty()) {
+                try {
+                    verify = Optional.of(next(spareLanes.take()));
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new StateStoreException("interrupted before a commit", true, e);
+                }
+            }
+            return verify.orElseThrow();
+        }
+
+        @Override
+        public void close() {
+            verify.ifPresent(used -> spareLanes.add(used.lane()));
+        }
+    }
+
+    private synchronized boolean isRewound(List<Operation> operations) {
+        return !joined
+                || operations.stream()
+                        .anyMatch(one -> one instanceof Operation.Guarded guarded && isStale(guarded.token()));
     }
 
     private synchronized Operation.Verify next(int lane) {

@@ -21,11 +21,9 @@ enum Stage {
 
     static final int MAIN_LANE = 0;
 
-    /// The stage of each lane. A lane runs one transaction at a time. Free lanes take their work in this order.
-    static final List<Stage> LANES = List.of(MAIN, SHARED, ALONE, ALONE, ALONE, LOCK_WAIT, RETRY, MAIN_RETRY);
-
-    /// These lanes of [#ALONE] run [#LOCK_WAIT] while they have no work of their own.
-    static final List<Integer> HELPING_LANES = List.of(3, 4);
+    /// The stages of the first lanes. A lane runs one transaction at a time. All further lanes run [#LOCK_WAIT],
+    /// and their number depends on the pool.
+    static final List<Stage> LANES = List.of(MAIN, SHARED, ALONE, ALONE, ALONE, RETRY, MAIN_RETRY);
 
     // The limits of a transaction with several operations.
     final int statementsMax;

@@ -28,8 +28,7 @@ final class Submission {
     /// It shares a transaction only with its neighbours of the same group.
     long group = ANY_GROUP;
 
-    /// Whether its SQL may run in one transaction with that of other entities. Code does so only once it has met a
-    /// lock.
+    /// Whether its SQL may run in one transaction with that of other entities. Code never does.
     boolean shares;
 
     boolean hasMetLock;
@@ -45,6 +44,9 @@ final class Submission {
 
     /// Whether it has led a turn in [Stage#LOCK_WAIT] in vain.
     boolean hasLostTurn;
+
+    /// The transactions that had the lock at the end of that turn; none if they are unknown.
+    List<String> lostTo = List.of();
 
     /// Since when it has had no such turn.
     long starvingSinceNanos;

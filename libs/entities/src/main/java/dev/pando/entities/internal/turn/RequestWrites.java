@@ -30,7 +30,7 @@ public final class RequestWrites {
     private static final ScopedValue<Boolean> RUNNING = ScopedValue.newInstance();
 
     /// The store cancels a statement first, because an interrupt would cost the connection.
-    private static final Duration KILL_DELAY = Duration.ofMillis(500);
+    private static final Duration CODE_TIMEOUT = Write.TIMEOUT_MAX.plusMillis(500);
 
     private final Environment environment;
     private final boolean regional;
@@ -39,7 +39,6 @@ public final class RequestWrites {
 
     // Of the latest attempt, which has a connection object of its own.
     private @Nullable Connection attempt;
-    private Duration attemptTimeout = Write.TIMEOUT_MAX;
     private long deadlineNanos;
     private Queue<Completion> completions = new ConcurrentLinkedQueue<>();
     private @Nullable Fault thrown;
@@ -84,9 +83,8 @@ public final class RequestWrites {
     private Write.Code supervised(Write.Code code) {
         return new Write.Code() {
             @Override
-            public void prepare(Duration timeout) {
-                attemptTimeout = timeout;
-                reset(Write.TIMEOUT_MAX);
+            public void prepare() {
+                reset();
             }
 
             @Override
@@ -97,8 +95,8 @@ public final class RequestWrites {
     }
 
     /// Reports the rollback of the former attempt. Its listeners may need a connection, or the rows of the next one.
-    private void reset(Duration timeout) {
-        deadlineNanos = environment.nanos() + timeout.plus(KILL_DELAY).toNanos();
+    private void reset() {
+        deadlineNanos = environment.nanos() + CODE_TIMEOUT.toNanos();
         thrown = null;
         complete(Outcome.ROLLED_BACK).forEach(this::runAfterRollback);
     }
@@ -106,7 +104,7 @@ public final class RequestWrites {
     private void runSupervised(Write.Code code, Connection connection) {
         if (!connection.equals(attempt)) {
             attempt = connection;
-            reset(attemptTimeout);
+            reset();
         }
         Consumer<Completion> onCompletion = completions::add;
         if (await(() -> run(code, connection, onCompletion)) instanceof UserProcess.Threw<Boolean>(Fault fault)) {

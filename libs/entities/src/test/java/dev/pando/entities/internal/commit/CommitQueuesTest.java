@@ -7,11 +7,15 @@ import dev.pando.sql.internal.entities.Key;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Write;
+import dev.pando.sql.internal.locks.LockWait;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,17 +23,18 @@ final class CommitQueuesTest {
 
     private static final Result SKIPPED = new Result.Skipped(new Result.Locked());
 
-    private final CommitQueues queues = new CommitQueues();
+    private final CommitQueues queues = new CommitQueues(new LockHolders());
+    private final BitSet busyLanes = new BitSet();
     private long nanos;
 
     @Test
     void theWritesToALockedTableGetOneLockWaitBeforeThoseOfAnotherKind() {
         List.of("Locked", "Locked", "Locked", "Busy", "Busy").forEach(this::addBlockedAlone);
 
-        Batch first = take(Stage.LOCK_WAIT);
+        Batch first = takeOldest();
         meetLock(first);
 
-        assertThat(List.of(first, take(Stage.LOCK_WAIT), take(Stage.LOCK_WAIT), take(Stage.LOCK_WAIT)))
+        assertThat(List.of(first, takeOldest(), takeOldest(), takeOldest()))
                 .extracting(batch -> batch.submissions().getFirst().kind())
                 .containsExactly("Locked", "Busy", "Busy", "Locked");
     }
@@ -46,22 +51,73 @@ final class CommitQueuesTest {
         assertThat(inParts.submissions()).isEqualTo(writes);
         assertThat(inParts.lockTimeout()).isEqualTo(Batch.NO_WAIT);
         assertThat(take(Stage.ALONE).submissions()).containsExactly(writes.get(2));
-        assertThat(take(Stage.LOCK_WAIT).submissions()).containsExactly(writes.get(1), writes.get(3));
+        assertThat(takeOldest().submissions()).containsExactly(writes.get(1), writes.get(3));
     }
 
     @Test
-    void codeSharesATransactionOnlyAtALockAndOnlyUntilItIsRefusedThere() {
+    void codeWaitsAloneOnAsManyConnectionsAsThePoolAllowsHoweverOldItIs() {
         List<Submission> writes = Stream.generate(() -> add("Order", (Write.Code) _ -> {}))
-                .limit(3)
+                .limit(50)
                 .toList();
+        nanos += Duration.ofMinutes(1).toNanos();
         writes.forEach(_ -> meetLock(take(Stage.ALONE)));
 
-        Batch shared = take(Stage.RETRY);
-        var refused = new Result.Skipped(new Result.WriteFailed(Result.WriteFailed.Reason.REFUSED, ""));
-        queues.retrySkipped(shared, List.of(new Result.Done(), refused, SKIPPED), nanos, nanos);
+        assertThat(take(Stage.RETRY).submissions()).hasSize(1);
+        assertThat(takeTurns(40))
+                .hasSize(40)
+                .allMatch(turn -> turn.submissions().size() == 1);
+    }
 
-        assertThat(shared.submissions()).isEqualTo(writes);
-        assertThat(take(Stage.RETRY).submissions()).containsExactly(writes.get(1));
+    @Test
+    void aLockWhoseHolderHasChangedBetweenTwoTurnsIsBusyUntilOneHolderStays() {
+        addBlockedAlone("Order");
+
+        assertThat(loseTurn(takeOldest(), "a", true)).isEqualTo(400);
+        nanos += Duration.ofSeconds(4).toNanos();
+        assertThat(loseTurn(takeOldest(), "a", true)).isEqualTo(400);
+        nanos += Duration.ofSeconds(4).toNanos();
+        assertThat(loseTurn(takeOldest(), "b", true)).isGreaterThan(7000);
+        assertThat(loseTurn(takeOldest(), "b", true)).isEqualTo(400);
+    }
+
+    @Test
+    void aStuckLockKeepsOneConnectionUntilItsHolderEnds() {
+        Collections.nCopies(9, "Order").forEach(this::addBlockedAlone);
+        assertThat(takeTurns(10)).map(turn -> loseTurn(turn, "a", false)).containsOnly(4300L, 100L);
+
+        List<Batch> turns = takeTurns(10);
+        assertThat(turns).hasSize(1);
+        assertThat(givesUp(turns.getFirst(), "a", false)).isFalse();
+        assertThat(takeTurns(10)).isEmpty();
+
+        assertThat(givesUp(turns.getFirst(), "b", false)).isFalse();
+        assertThat(takeTurns(10)).hasSize(8);
+    }
+
+    @Test
+    void aLargePoolGivesNoFurtherTurnsToAKindThatBlocksOtherSessions() {
+        addBlockedAlone("Order");
+        assertThat(loseTurn(takeTurns(40).getFirst(), "a", true)).isEqualTo(400);
+        Collections.nCopies(20, "Order").forEach(this::addBlockedAlone);
+        assertThat(takeTurns(40)).hasSize(3);
+
+        Collections.nCopies(20, "Other").forEach(this::addBlockedAlone);
+        assertThat(takeTurns(40)).hasSize(20);
+    }
+
+    @Test
+    void theRefusalOfALeaderIsFinalAndARefusedFollowerWaitsAlone() {
+        addStatements(4);
+        meetLock(take(Stage.SHARED));
+        meetLock(take(Stage.SHARED));
+        Batch turn = takeOldest();
+        var refused = new Result.Skipped(new Result.WriteFailed(Result.WriteFailed.Reason.REFUSED, ""));
+        queues.retrySkipped(turn, List.of(refused, refused, SKIPPED, SKIPPED), nanos, nanos);
+
+        assertThat(takeTurns(10))
+                .map(Batch::submissions)
+                .containsExactly(
+                        turn.submissions().subList(1, 2), turn.submissions().subList(2, 4));
     }
 
     @Test
@@ -81,8 +137,8 @@ final class CommitQueuesTest {
         nanos += Duration.ofMinutes(1).toNanos();
         meetLock(take(Stage.SHARED));
         meetLock(take(Stage.SHARED));
-        assertThat(Stage.HELPING_LANES)
-                .allMatch(lane -> queues.poll(lane, nanos).isEmpty());
+        busyLanes.set(Stage.LANES.size());
+        assertThat(takeTurns(10)).isEmpty();
         Submission recent = addStatements(1).getFirst();
         meetLock(take(Stage.SHARED));
 
@@ -97,7 +153,7 @@ final class CommitQueuesTest {
     }
 
     private void addBlockedAlone(String kind) {
-        add(kind, (Write.Code) _ -> {}).shares = false;
+        add(kind, (Write.Code) _ -> {});
         meetLock(take(Stage.ALONE));
     }
 
@@ -117,7 +173,41 @@ final class CommitQueuesTest {
     }
 
     private Batch take(Stage stage) {
-        return queues.poll(Stage.LANES.indexOf(stage), nanos).orElseThrow();
+        return queues.poll(Stage.LANES.indexOf(stage)).orElseThrow();
+    }
+
+    private Batch takeOldest() {
+        var others = new BitSet();
+        others.set(Stage.LANES.size() + 1, Stage.LANES.size() + LockWaitLimit.DEFAULT.connections());
+        return queues.pollLockWait(others, () -> LockWaitLimit.DEFAULT, nanos).orElseThrow();
+    }
+
+    private List<Batch> takeTurns(int connections) {
+        var limit = new LockWaitLimit(connections, OptionalInt.empty());
+        List<Batch> turns = new ArrayList<>();
+        while (queues.pollLockWait(busyLanes, () -> limit, nanos).orElse(null) instanceof Batch turn) {
+            busyLanes.set(turn.lane());
+            turns.add(turn);
+        }
+        return turns;
+    }
+
+    /// Returns the milliseconds for which the turn has waited.
+    private long loseTurn(Batch turn, String holder, boolean blocksOthers) {
+        long start = nanos;
+        nanos += Duration.ofMillis(100).toNanos();
+        while (!givesUp(turn, holder, blocksOthers)
+                && nanos - start < turn.lockTimeout().toNanos()) {
+            nanos += Duration.ofMillis(300).toNanos();
+        }
+        busyLanes.clear(turn.lane());
+        assertThat(queues.retry(turn, new Result.Locked(), start, nanos)).isTrue();
+        return Duration.ofNanos(nanos - start).toMillis();
+    }
+
+    private boolean givesUp(Batch turn, String holder, boolean blocksOthers) {
+        var wait = new LockWait("a row", List.of(holder), true, blocksOthers, List.of(holder));
+        return turn.turn().orElseThrow().givesUp(Optional.of(wait), nanos);
     }
 
     private void meetLock(Batch batch) {

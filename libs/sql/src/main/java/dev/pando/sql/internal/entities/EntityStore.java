@@ -2,11 +2,13 @@ package dev.pando.sql.internal.entities;
 
 import dev.pando.core.StateStoreException;
 import dev.pando.core.TimerStore.Position;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The states, inboxes and shards of the entities of one cluster. Several clusters may share a database.
 ///
@@ -61,6 +63,22 @@ public interface EntityStore extends AutoCloseable {
     /// @throws StateStoreException that is not temporary if the database refuses one of the operations. Nothing was
     ///     committed then
     List<Result> execute(Holder holder, Instant now, List<Operation> operations);
+
+    /// As [#execute], for operations that end with [Operation.Writes]. A store that raises the [#lockWaitLimit]
+    /// asks for the check only after the application's SQL, so a transaction occupies no lane while it waits for
+    /// a lock.
+    ///
+    /// @param verify may block. Its operation has no entry in the results
+    default List<Result> executeWrites(
+            Holder holder, Instant now, Supplier<Operation.Verify> verify, List<Operation> operations) {
+        List<Result> results = execute(holder, now, verify.get().before(operations));
+        return results.subList(1, results.size());
+    }
+
+    /// How many transactions may [queue for a lock][Operation.Writes#queuesForLock] at once. It does no I/O.
+    default LockWaitLimit lockWaitLimit() {
+        return LockWaitLimit.DEFAULT;
+    }
 
     /// Lists entities with available messages or timers, in shards that this holder has or that nobody holds. The
     /// work for one page is bounded, so a page can be short and still have a successor.

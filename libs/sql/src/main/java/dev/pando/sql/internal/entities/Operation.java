@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.entities;
 
+import dev.pando.sql.internal.locks.LockWaitPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -52,6 +53,10 @@ public sealed interface Operation {
 
         public Verify(Checkpoint confirmed, long number) {
             this(confirmed, number, 0, Collections.emptySortedMap());
+        }
+
+        public List<Operation> before(List<Operation> others) {
+            return Stream.concat(Stream.of(this), others.stream()).toList();
         }
 
         public List<Integer> lanes() {
@@ -137,19 +142,23 @@ public sealed interface Operation {
     /// If the SQL fails, they give [Result.WriteFailed].
     ///
     /// With parts, the store may instead give [Result.Skipped] to a commit whose statements fail, and commit
-    /// the others. Only the first part then waits for locks.
+    /// the others. Only the first part then waits for locks. Parts have only plain statements.
     ///
     /// @param timeout for all of the SQL; at most [Write#TIMEOUT_MAX]
-    /// @param queuesForLock whether it probably waits for seconds, and so runs only on a spare connection
+    /// @param lockWait present if it probably waits for seconds, and so runs only on a spare connection
     /// @param parts the number of statements of each commit, in their order; or empty
     record Writes(
             List<Write> sql,
             Duration lockTimeout,
             Duration statementTimeout,
             Duration timeout,
-            boolean queuesForLock,
+            Optional<LockWaitPolicy> lockWait,
             List<Integer> parts)
             implements Operation {
+
+        public boolean queuesForLock() {
+            return lockWait.isPresent();
+        }
 
         /// A transaction has at most one, as its last operation.
         public static Optional<Writes> among(List<Operation> operations) {

@@ -19,16 +19,6 @@ public sealed interface Write {
     /// For all writes of one transaction.
     Duration TIMEOUT_MAX = ApplicationSql.TIMEOUT_MAX;
 
-    /// For the writes of a request that follows another one, see [Operation.Writes#parts].
-    Duration FOLLOWER_TIMEOUT = ApplicationSql.FOLLOWER_TIMEOUT;
-
-    /// Whether its text shows that it could affect other requests in its transaction. Code shows that when it runs.
-    default boolean needsOwnTransaction() {
-        return this instanceof Statement statement
-                && !isShareable()
-                && !SqlText.of(statement.sql()).onlyUsesRows();
-    }
-
     /// Whether its text shows that other entities' statements may run in its transaction and its JDBC batch.
     default boolean isShareable() {
         return false;
@@ -73,8 +63,6 @@ public sealed interface Write {
         void run(Connection connection) throws SQLException;
 
         /// Runs before each attempt, which has no connection and no locks yet.
-        ///
-        /// @param timeout after which the store cancels this attempt of the code
-        default void prepare(Duration timeout) {}
+        default void prepare() {}
     }
 }

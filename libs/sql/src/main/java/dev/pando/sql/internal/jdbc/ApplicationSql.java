@@ -1,10 +1,12 @@
 package dev.pando.sql.internal.jdbc;
 
+import dev.pando.sql.internal.locks.LockWaitPolicy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param statementTimeout for each statement on PostgreSQL
 /// @param timeout for the whole part; at most [#TIMEOUT_MAX]
 /// @param runsCode whether the application's code gets the connection, and may pause between statements
-/// @param queuesForLock whether it probably waits for seconds. It is then [Reason#UNAVAILABLE] unless the
+/// @param lockWait present if it probably waits for seconds. It is then [Reason#UNAVAILABLE] unless the
 ///     [ConnectionBudget] has a connection to spare, and a [LockWatch] may end its wait early
 public record ApplicationSql(
         Body body,
@@ -22,20 +24,16 @@ public record ApplicationSql(
         Duration statementTimeout,
         Duration timeout,
         boolean runsCode,
-        boolean queuesForLock) {
+        Optional<LockWaitPolicy> lockWait) {
 
     public static final Duration TIMEOUT_MAX = Session.STATEMENT_TIMEOUT;
-
-    /// For each of the [Parts] after the first, because the earlier ones hold their locks.
-    public static final Duration FOLLOWER_TIMEOUT = Duration.ofSeconds(1);
 
     public sealed interface Body {}
 
     public sealed interface Part extends Body {}
 
     /// Independent parts for PostgreSQL, each under a savepoint. The transaction goes on without those that fail. Only
-    /// the first waits for locks, so no part keeps its rows locked while another one waits. A part that
-    /// could affect the others is [Reason#REFUSED].
+    /// the first waits for locks, so no part keeps its rows locked while another one waits. No part runs code.
     ///
     /// @param onSkipped gets the failure and the index of each such part
     public record Parts(List<Part> parts, ObjIntConsumer<Failure> onSkipped) implements Body {}

@@ -1,6 +1,5 @@
 package dev.pando.sql.internal.jdbc;
 
-import dev.pando.core.ExitException;
 import dev.pando.core.spi.Scheduler;
 import dev.pando.sql.SqlErrors;
 import dev.pando.sql.internal.jdbc.ApplicationSql.Failure;
@@ -14,6 +13,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,11 +62,14 @@ final class ApplicationTransaction {
 
     private final ApplicationSql sql;
     private final Transactions transactions;
+    private final Lock lockChecks;
     private Optional<LockWatch> watch = Optional.empty();
     private boolean timedOut;
     private @Nullable Failure failure;
 
-    ApplicationTransaction(ApplicationSql sql, Transactions transactions) {
+    /// @param lockChecks see [LockWatch]
+    ApplicationTransaction(ApplicationSql sql, Transactions transactions, Lock lockChecks) {
+        this.lockChecks = lockChecks;
         this.transactions = transactions;
         this.sql = sql;
     }
@@ -76,7 +79,7 @@ final class ApplicationTransaction {
         try {
             return transactions
                     .inSession(
-                            sql.queuesForLock() ? Sessions.Use.LOCK_WAIT : Sessions.Use.APPLICATION,
+                            sql.lockWait().isPresent() ? Sessions.Use.LOCK_WAIT : Sessions.Use.APPLICATION,
                             session -> transact(session, last))
                     .orElseThrow(() -> Objects.requireNonNull(failure));
         } catch (Transactions.Failure e) {
@@ -102,9 +105,9 @@ final class ApplicationTransaction {
                 : session.connection();
         begin(session);
         var lent = new LentConnection(connection, session.product());
-        if (sql.queuesForLock() && session.product() == Product.POSTGRES) {
+        if (sql.lockWait().isPresent() && session.product() == Product.POSTGRES) {
             watch = Optional.of(new LockWatch(
-                    transactions, session, sql.body() instanceof ApplicationSql.Parts, lent::cancelStatement));
+                    transactions, lockChecks, session, sql.lockWait().get(), lent::cancelStatement));
             watch.get().start();
         }
         long start = session.nanos();
@@ -180,7 +183,7 @@ final class ApplicationTransaction {
         }
         Sql.execute(
                 session.connection(),
-                sql.queuesForLock()
+                sql.lockWait().isPresent()
                         ? timeouts(session.withinNetworkTimeout(sql.lockTimeout()), sql.statementTimeout())
                         : WITH_SHORT_WAITS);
     }
@@ -192,32 +195,21 @@ final class ApplicationTransaction {
 
     private void runPart(Session session, LentConnection lent, ApplicationSql.Parts parts, int index) throws Exception {
         long start = session.nanos();
-        LentConnection shared = lent.share();
-        Scheduler.Timer deadline = session.after(
-                index == 0 ? sql.timeout() : ApplicationSql.FOLLOWER_TIMEOUT, "cancel a write", shared::cancel);
         try {
             switch (parts.parts().get(index)) {
                 case ApplicationSql.Script script -> runScript(session, lent, script, PART_SAVEPOINT, PART_RELEASE);
                 case ApplicationSql.Steps steps -> {
                     Sql.execute(session.connection(), PART_SAVEPOINT);
-                    steps.run(shared.connection());
-                    shared.takeBack();
-                    shared.requireNoMisuse();
+                    steps.run(lent.connection());
                     Sql.execute(session.connection(), PART_RELEASE);
                 }
             }
-        } catch (ExitException e) {
-            throw e;
-        } catch (SQLException | RuntimeException e) {
-            shared.takeBack();
-            Failure skipped =
-                    deadline.cancel() ? classify(e, shared, session, start) : new Failure(Reason.TIMED_OUT, "", e);
+        } catch (SQLException e) {
+            Failure skipped = classify(e, lent, session, start);
             if (skipped.reason() == Reason.UNAVAILABLE || !tryToUndoPart(session)) {
                 throw e;
             }
             parts.onSkipped().accept(skipped, index);
-        } finally {
-            var _ = deadline.cancel();
         }
     }
 

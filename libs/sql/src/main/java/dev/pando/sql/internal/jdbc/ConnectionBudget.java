@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.jdbc;
 
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.util.OptionalInt;
 
 /// How many connections a node keeps, and how many it uses for each purpose. Each purpose leaves a connection to the
@@ -21,6 +22,9 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
 
     /// A larger pool gets the same reserve.
     static final int AMPLE_CAPACITY = 2 * (DEFAULT_RESERVE + 1);
+
+    /// Stands for an ample pool that does not show its size.
+    static final int UNKNOWN_CAPACITY = Integer.MAX_VALUE;
 
     /// The size to which a pool must grow to spare a reserve; its own size if it can.
     public static int poolSizeFor(int reserve, int size) {
@@ -58,14 +62,23 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
         return Math.max(1, ordinaryPlaces(held) - 1);
     }
 
-    /// Whether a write may wait for a lock on a further connection. Such waits leave the application half of what is
-    /// not reserved, and never take the last connection for leases or for other writes.
+    /// Waits for locks leave the application half of what is not reserved. A pool of unknown size counts as twice
+    /// the reserve.
+    LockWaitLimit lockWaitLimit() {
+        return capacity == UNKNOWN_CAPACITY
+                ? new LockWaitLimit(Math.max(LockWaitLimit.DEFAULT.connections(), reserve() / 2), OptionalInt.empty())
+                : new LockWaitLimit(
+                        capacity < 2 * DEFAULT_RESERVE ? 0 : Math.max(0, capacity - reserve()) / 2,
+                        OptionalInt.of(capacity));
+    }
+
+    /// Whether a write may wait for a lock on a further connection. Such waits never take the last connection for
+    /// leases or for other writes.
     ///
     /// @param free the connections that the pool could lend now
     /// @param waiting the connections on which writes wait already
     boolean admitsLockWait(int held, int free, int waiting) {
-        return reserve() >= DEFAULT_RESERVE
-                ? held >= DEFAULT_RESERVE && capacity - reserve() >= 2 * (waiting + 1)
-                : free >= AMPLE_CAPACITY;
+        return waiting < lockWaitLimit().connections()
+                && (reserve() >= DEFAULT_RESERVE ? held >= DEFAULT_RESERVE : free >= AMPLE_CAPACITY);
     }
 }

@@ -1,6 +1,7 @@
 package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.StateStoreException;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -39,7 +40,13 @@ public interface Database extends AutoCloseable {
     /// @throws StateStoreException if the outcome is unknown
     <T> T runAfter(ApplicationSql first, Work<T> work) throws ApplicationSql.Failure;
 
-    /// Identifies the database, so that [#qualifier] needs no second connection. Returns its name; on SQLite, its file.
+    /// For [ApplicationSql#lockWait]. It does no I/O.
+    default LockWaitLimit lockWaitLimit() {
+        return LockWaitLimit.DEFAULT;
+    }
+
+    /// Identifies the database, so that [#qualifier] needs no second connection. Returns its name; on SQLite, its
+    /// file.
     String locate(String table);
 
     /// Checks a connection of the application, and returns the prefix with which it reaches Pando's tables.

@@ -3,7 +3,6 @@ package dev.pando.sql.internal.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientException;
-import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
@@ -24,13 +23,11 @@ final class LentConnection {
     private static final List<String> REFUSED = List.of(
             "commit", "close", "abort", "setTransactionIsolation", "setSchema", "setCatalog", "setNetworkTimeout");
 
-    private static final List<String> REFUSED_IF_SHARED = List.of("setSavepoint", "unwrap");
     private static final String INVALID_TERMINATION = "2D000";
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(1);
 
     private final Connection connection;
     private final Product product;
-    private final boolean isShared;
     private final Connection proxy;
     private final Set<Statement> open = ConcurrentHashMap.newKeySet();
 
@@ -42,11 +39,6 @@ final class LentConnection {
     private volatile @Nullable SQLException lastError;
 
     LentConnection(Connection connection, Product product) {
-        this(connection, product, false);
-    }
-
-    private LentConnection(Connection connection, Product product, boolean isShared) {
-        this.isShared = isShared;
         this.connection = connection;
         this.product = product;
         this.proxy = Proxies.of(Connection.class, connection, this::onConnection);
@@ -54,12 +46,6 @@ final class LentConnection {
 
     Connection connection() {
         return proxy;
-    }
-
-    /// Lends it on to one of several requests in this transaction. That loan has errors of its own, and refuses what
-    /// could reach the other requests.
-    LentConnection share() {
-        return new LentConnection(proxy, product, true);
     }
 
     /// Lets [#cancel] and [#takeBack] end a statement that was prepared on the underlying connection.
@@ -88,9 +74,6 @@ final class LentConnection {
         };
         if (isRefused) {
             throw refuse(call.name() + "()");
-        }
-        if (isShared && REFUSED_IF_SHARED.contains(call.name())) {
-            throw refuseToShare();
         }
         Object result = forward(call);
         if (result instanceof Statement statement) {
@@ -139,9 +122,6 @@ final class LentConnection {
         if (sql.controlsTransaction()) {
             throw refuse("SQL that begins or ends a transaction");
         }
-        if (isShared && !sql.onlyUsesRows()) {
-            throw refuseToShare();
-        }
         if (sql.changesSession()) {
             throw new SQLNonTransientException(
                     "this setting would outlast the write, on a connection that others use too."
@@ -158,12 +138,6 @@ final class LentConnection {
                 "the connection of a write refuses " + what
                         + ", because Pando commits it with the state. To roll back, throw an exception",
                 INVALID_TERMINATION);
-        misuse = refusal;
-        return refusal;
-    }
-
-    private SQLException refuseToShare() {
-        var refusal = new SQLTransientException("this write needs a transaction of its own, and will run again in one");
         misuse = refusal;
         return refusal;
     }

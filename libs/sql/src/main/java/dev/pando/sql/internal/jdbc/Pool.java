@@ -90,7 +90,7 @@ sealed interface Pool {
                 while (reserved + sessions.size() < ConnectionBudget.AMPLE_CAPACITY) {
                     sessions.add(Session.open(host, source, timeout));
                 }
-                return new Probed(Integer.MAX_VALUE);
+                return new Probed(ConnectionBudget.UNKNOWN_CAPACITY);
             } catch (SQLException _) {
                 return new Probed(reserved + sessions.size());
             } finally {

@@ -2,6 +2,7 @@ package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -126,6 +127,15 @@ final class PoolReserve implements Sessions {
     @Override
     public Session take(Use use) throws SQLException {
         return use == Use.LOCK_WAIT ? borrowBesideReserve() : await(use);
+    }
+
+    LockWaitLimit lockWaitLimit() {
+        lock.lock();
+        try {
+            return budget.lockWaitLimit();
+        } finally {
+            unlock();
+        }
     }
 
     private Session borrowBesideReserve() throws SQLException {

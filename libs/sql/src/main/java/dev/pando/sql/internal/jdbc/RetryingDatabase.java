@@ -2,9 +2,11 @@ package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.StateStoreException;
 import dev.pando.sql.SqlErrors;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 
 /// The [Database] of the store of entities, on top of [Transactions].
@@ -15,6 +17,7 @@ public final class RetryingDatabase implements Database {
     private final SessionCache sessions;
     private final Transactions transactions;
     private final DatabaseIdentity identity;
+    private final ReentrantLock lockChecks = new ReentrantLock(true);
     private volatile boolean closed;
 
     public RetryingDatabase(DataSource source) {
@@ -53,10 +56,17 @@ public final class RetryingDatabase implements Database {
     @Override
     public <T> T runAfter(ApplicationSql first, Work<T> work) throws ApplicationSql.Failure {
         try {
-            return new ApplicationTransaction(first, transactions).run(work);
+            return new ApplicationTransaction(first, transactions, lockChecks).run(work);
         } catch (Transactions.Failure e) {
             throw translate(e);
         }
+    }
+
+    @Override
+    public LockWaitLimit lockWaitLimit() {
+        return transactions.source() instanceof NodeDatabase node && node.sessions() instanceof PoolReserve reserve
+                ? reserve.lockWaitLimit()
+                : LockWaitLimit.DEFAULT;
     }
 
     @Override

@@ -24,20 +24,6 @@ public record SqlText(String code) {
     private static final Pattern UPSERT = Pattern.compile("(?i)\\bdo\\s+update\\b");
     private static final Pattern ROW_CHANGE = Pattern.compile("(?i)\\s*+(insert|update|delete|merge|replace)\\b");
     private static final Pattern RESULT_OR_SETTING = Pattern.compile("(?i)\\b(returning|set_config)\\b");
-    private static final Pattern QUERY = Pattern.compile("(?i)\\s*+(select(?!(?s:.*)\\binto\\b)|with)\\b");
-    private static final Pattern SETTING = Pattern.compile("(?i)\\bset_config\\b");
-
-    /// A name before a parenthesis, unless it is a keyword, the target of an insert or a common built-in function.
-    private static final Pattern UNKNOWN_CALL = Pattern.compile("""
-        (?<!\\w) (?<!into\\s)
-        (?! (select | from | join | lateral | on | using | where | and | or | not | in | any | all | exists | as | by
-            | union | distinct | when | then | else | over | filter | values | conflict | array | row | cast
-            | count | sum | min | max | avg | coalesce | nullif | greatest | least | lower | upper | unnest
-            | abs | round | length | trim | replace | concat | substring | varchar | numeric | to_char | extract
-                | now | date_trunc | nextval | currval | hashtext | pg_advisory_xact_lock | pg_notify
-                | current_setting | current_database | pg_postmaster_start_time | to_regclass) \\b)
-        [\\w\\P{ASCII}]++ \\s*+ \\(
-        """, Pattern.COMMENTS | Pattern.CASE_INSENSITIVE);
 
     private static final Pattern SECOND_STATEMENT = Pattern.compile(";\\s*+[^;]");
     private static final Pattern NUMBERED_PARAMETER = Pattern.compile("(?<!\\w)\\$\\d");
@@ -100,15 +86,5 @@ public record SqlText(String code) {
     public boolean onlyChangesRows() {
         return ROW_CHANGE.matcher(code).lookingAt()
                 && !RESULT_OR_SETTING.matcher(code).find();
-    }
-
-    /// Whether it only reads, locks or changes rows. Other SQL may leave a setting, a role or a temporary table to the
-    /// rest of its transaction, and so may a query that calls a function of the application.
-    public boolean onlyUsesRows() {
-        boolean isPlainQuery =
-                QUERY.matcher(code).lookingAt() && !UNKNOWN_CALL.matcher(code).find();
-        return (isPlainQuery || ROW_CHANGE.matcher(code).lookingAt())
-                && !hasSeveralStatements()
-                && !SETTING.matcher(code).find();
     }
 }

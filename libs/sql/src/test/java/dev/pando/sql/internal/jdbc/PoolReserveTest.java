@@ -190,6 +190,20 @@ final class PoolReserveTest {
     }
 
     @Test
+    void theLockWaitsGrowWithThePoolOrWithTheReserveOfAPoolOfUnknownSize() {
+        int unknown = ConnectionBudget.UNKNOWN_CAPACITY;
+        assertThat(List.of(3, 4, 10, 24, 100, unknown))
+                .map(size -> new ConnectionBudget(size, OptionalInt.empty(), true)
+                        .lockWaitLimit()
+                        .connections())
+                .containsExactly(0, 1, 3, 10, 48, 3);
+        assertThat(new ConnectionBudget(unknown, OptionalInt.of(20), true)
+                        .lockWaitLimit()
+                        .connections())
+                .isEqualTo(10);
+    }
+
+    @Test
     void aSmallPoolHasNoConnectionForALockWait() throws SQLException {
         PoolReserve reserve = reserveOf(3);
 

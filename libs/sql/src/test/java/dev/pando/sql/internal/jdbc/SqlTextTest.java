@@ -102,25 +102,4 @@ final class SqlTextTest {
         assertThat(SqlText.of("select E'" + "a\\n".repeat(100_000) + "'").code())
                 .isEqualToIgnoringWhitespace("select _");
     }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "select s1_0.id from stock s1_0 where (s1_0.id = ?) and s1_0.shop in (?, ?) for no key update | true",
-                "SELECT COUNT(*), 'enter(1)' FROM stock; | true",
-                "update stock set sold = sold + 1 returning sold | true",
-                "with sold as (delete from stock returning id) insert into orders (id) select id from sold | true",
-                "select pg_advisory_xact_lock(?) | true",
-                "select app.enter (?) | false",
-                "select count_visit(?) | false",
-                "select * into temp copy from stock | false",
-                "update stock set name = set_config(?, ?, true) | false",
-                "{call enter(?)} | false",
-                "set constraints all deferred | false",
-                "select 1; savepoint a | false"
-            })
-    void onlySqlThatUsesRowsMayShareATransaction(String sql, boolean shares) {
-        assertThat(SqlText.of(sql).onlyUsesRows()).isEqualTo(shares);
-    }
 }

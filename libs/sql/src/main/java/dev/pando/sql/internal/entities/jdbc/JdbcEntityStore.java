@@ -11,6 +11,7 @@ import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.jdbc.Database.Mode;
 import dev.pando.sql.internal.jdbc.Lazy;
+import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /// The store of entities in a SQL database.
@@ -129,6 +131,28 @@ public final class JdbcEntityStore implements EntityStore {
                 .run(
                         mode,
                         (sql, cluster) -> new SerialBatch(sql, cluster, Columns.micros(now)).run(holder, operations));
+    }
+
+    @Override
+    public List<Result> executeWrites(
+            Holder holder, Instant now, Supplier<Operation.Verify> verify, List<Operation> operations) {
+        var writes = new WriteStatements(
+                Operation.Writes.among(operations).orElseThrow(),
+                operations,
+                database().product());
+        return writes.runBefore(database().transactions(), (connection, rest) -> {
+            List<Result> results = executeAfterWrites(
+                    connection, holder, Columns.micros(now), verify.get().before(rest));
+            return results.subList(1, results.size());
+        });
+    }
+
+    @Override
+    public LockWaitLimit lockWaitLimit() {
+        return database.ifOpened()
+                .filter(ClusterDatabase::isPostgres)
+                .map(opened -> opened.transactions().lockWaitLimit())
+                .orElse(LockWaitLimit.DEFAULT);
     }
 
     private List<Result> executeAfterWrites(Connection connection, Holder holder, long now, List<Operation> operations)

@@ -1,5 +1,6 @@
 package dev.pando.sql.internal.entities.jdbc;
 
+import dev.pando.sql.SqlErrors;
 import dev.pando.sql.internal.entities.Operation;
 import dev.pando.sql.internal.entities.Result;
 import dev.pando.sql.internal.entities.Result.WriteFailed;
@@ -7,6 +8,7 @@ import dev.pando.sql.internal.entities.Write;
 import dev.pando.sql.internal.jdbc.ApplicationSql;
 import dev.pando.sql.internal.jdbc.Database;
 import dev.pando.sql.internal.jdbc.Product;
+import dev.pando.sql.internal.jdbc.Sql;
 import dev.pando.sql.internal.jdbc.SqlParameters;
 import dev.pando.sql.internal.jdbc.SqlText;
 import java.sql.Connection;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// Runs the [Write]s of one transaction in their order.
 ///
 /// On PostgreSQL plain statements take one round trip, as a script. The driver does not say which statement of a
-/// script was refused, so the statements of a single request then run once more, one by one.
+/// script was refused, so the statements of a single request then run once more, one by one. A request that
+/// queues for a lock runs that way at once, because it would have to queue twice.
 final class WriteStatements {
 
     private static final String WRONG_PARAMETER_COUNT = "07001";
@@ -37,6 +40,10 @@ final class WriteStatements {
     private static final int SCRIPT_STATEMENTS_MAX = 200;
 
     private static final int SCRIPT_PARAMETERS_MAX = Short.MAX_VALUE;
+
+    /// The rollback defers the constraints again, and undoes their triggers.
+    private static final String TRY_CONSTRAINTS =
+            "savepoint pando_check; set constraints all immediate; rollback to pando_check";
 
     /// Pando's part of the transaction, which also ends it.
     @FunctionalInterface
@@ -65,34 +72,62 @@ final class WriteStatements {
             if (!writes.parts().isEmpty() && product == Product.POSTGRES) {
                 return runInParts(database, store);
             }
-            // SQLite has one lock for all parts, so they run as a whole. That would not keep their code apart.
-            if (isShared && !writes.sql().stream().allMatch(Write::isShareable)) {
-                return Collections.nCopies(
-                        operations.size(),
-                        new WriteFailed(WriteFailed.Reason.REFUSED, "each needs a transaction of its own"));
-            }
+            // SQLite has one lock for all parts, so they run as a whole.
             return runWhole(database, connection -> store.run(connection, operations));
         } catch (ApplicationSql.Failure failure) {
             return Collections.nCopies(operations.size(), resultOf(failure));
         }
     }
 
+    /// A deferred constraint refuses all parts at once. A slower second run then finds those at fault.
     private List<Result> runInParts(Database database, Store store) throws ApplicationSql.Failure {
+        try {
+            return runInParts(database, store, false);
+        } catch (ApplicationSql.Failure failure) {
+            if (failure.reason() != ApplicationSql.Reason.REFUSED) {
+                throw failure;
+            }
+            return runInParts(database, store, true);
+        }
+    }
+
+    private List<Result> runInParts(Database database, Store store, boolean triesConstraints)
+            throws ApplicationSql.Failure {
         List<ApplicationSql.Part> parts = new ArrayList<>();
         int start = 0;
         for (int size : writes.parts()) {
             List<Write> sql = writes.sql().subList(start, start + size);
-            Optional<ApplicationSql.Script> script = asScript(sql);
-            parts.add(script.isPresent() ? script.get() : asSteps(sql));
+            parts.add(triesConstraints ? asCheckedPart(sql, parts.isEmpty()) : asPart(sql, parts.isEmpty()));
             start += size;
         }
         int[] commits = IntStream.range(0, operations.size())
                 .filter(i -> operations.get(i) instanceof Operation.Commit)
                 .toArray();
         NavigableMap<Integer, Result> skipped = new TreeMap<>();
-        var body = new ApplicationSql.Parts(
-                parts, (failure, part) -> skipped.put(commits[part], new Result.Skipped(resultOf(failure))));
+        var body = new ApplicationSql.Parts(parts, (failure, part) -> {
+            skipped.put(commits[part], new Result.Skipped(resultOf(failure)));
+            running = null;
+        });
         return database.runAfter(withBody(body), connection -> storeWithout(skipped, store, connection));
+    }
+
+    private ApplicationSql.Part asPart(List<Write> sql, boolean isFirst) {
+        Optional<ApplicationSql.Script> script = isFirst && writes.queuesForLock() ? Optional.empty() : asScript(sql);
+        return script.isPresent() ? script.get() : asSteps(sql);
+    }
+
+    private ApplicationSql.Steps asCheckedPart(List<Write> sql, boolean isFirst) {
+        return connection -> {
+            runInSteps(connection, sql);
+            try {
+                Sql.execute(connection, TRY_CONSTRAINTS);
+            } catch (SQLException e) {
+                // A part whose check has met a lock may be the one at fault, so it must not share again.
+                throw isFirst || !SqlErrors.isConflict(e)
+                        ? e
+                        : new SQLNonTransientException("its deferred constraints need a transaction of their own");
+            }
+        };
     }
 
     /// @param skipped by the positions of the operations
@@ -115,7 +150,7 @@ final class WriteStatements {
     }
 
     private <T> T runWhole(Database database, Database.Work<T> work) throws ApplicationSql.Failure {
-        Optional<ApplicationSql.Script> script = asScript(writes.sql());
+        Optional<ApplicationSql.Script> script = writes.queuesForLock() ? Optional.empty() : asScript(writes.sql());
         if (script.isPresent()) {
             try {
                 return database.runAfter(withBody(script.get()), work);
@@ -167,7 +202,7 @@ final class WriteStatements {
                 writes.statementTimeout(),
                 writes.timeout(),
                 writes.sql().stream().anyMatch(Write.Code.class::isInstance),
-                writes.queuesForLock());
+                writes.lockWait());
     }
 
     private Result resultOf(ApplicationSql.Failure failure) {
@@ -233,7 +268,7 @@ final class WriteStatements {
         SqlText text = SqlText.of(statement.sql());
         return (statement.fitsIntoScript() || !text.code().contains(";"))
                 && !text.hasSubqueryInValues()
-                && (isShared || !text.isUpsert());
+                && ((isShared && writes.parts().isEmpty()) || !text.isUpsert());
     }
 
     private void bind(PreparedStatement statement, List<@Nullable Object> parameters) throws SQLException {

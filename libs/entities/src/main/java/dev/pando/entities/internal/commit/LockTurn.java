@@ -1,0 +1,93 @@
+package dev.pando.entities.internal.commit;
+
+import dev.pando.sql.internal.locks.LockWait;
+import dev.pando.sql.internal.locks.LockWaitPolicy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// One turn of [BlockedWrites] in the queue of a lock. It ends early if it delays others in vain. Thread-safe.
+///
+/// A short look cannot distinguish a slow holder from one that never ends, so a first turn gives way soon. If
+/// that holder has ended by a later turn, the lock is busy and not stuck, and that turn keeps its place.
+final class LockTurn implements LockWaitPolicy {
+
+    /// How long the queue may stand still while followers wait, or if the locks are hidden.
+    private static final Duration STANDSTILL_TIMEOUT = Duration.ofSeconds(3);
+
+    /// Only one connection waits for a holder of this age.
+    private static final Duration SLOW_HOLDER_AGE = Duration.ofSeconds(4);
+
+    /// A holder of this age makes even a busy lock stuck. Otherwise each of its writes would spend a turn on it.
+    private static final Duration STUCK_HOLDER_AGE = Duration.ofSeconds(7);
+
+    /// The reason for an early end.
+    enum GaveWay {
+        TO_NOBODY,
+        TO_OTHER_SESSIONS,
+        TO_FOLLOWERS,
+        TO_OTHER_TURNS
+    }
+
+    private final LockHolders known;
+    private final String kind;
+    private final boolean hasFollowers;
+    private final boolean isOldest;
+    private final List<List<String>> formerHolders;
+
+    private Optional<List<String>> holders = Optional.empty();
+    private long sinceNanos;
+    private List<String> lastHolders = List.of();
+    private GaveWay gaveWay = GaveWay.TO_NOBODY;
+
+    /// @param isOldest whether it has the one connection that also waits for stuck locks
+    LockTurn(LockHolders known, List<Submission> writes, boolean isOldest) {
+        this.known = known;
+        this.kind = writes.getFirst().kind();
+        this.hasFollowers = writes.size() > 1;
+        this.isOldest = isOldest;
+        this.formerHolders = writes.stream().map(write -> write.lostTo).toList();
+    }
+
+    @Override
+    public synchronized boolean givesUp(Optional<LockWait> wait, long nanos) {
+        if (!holders.equals(wait.map(LockWait::holders))) {
+            holders = wait.map(LockWait::holders);
+            sinceNanos = nanos;
+        }
+        if (wait.isEmpty()) {
+            return false;
+        }
+        lastHolders = wait.get().holders();
+        gaveWay = judge(wait.get(), known.observe(kind, wait.get(), nanos), Duration.ofNanos(nanos - sinceNanos));
+        return gaveWay != GaveWay.TO_NOBODY;
+    }
+
+    private GaveWay judge(LockWait wait, Duration holderAge, Duration standstill) {
+        boolean isBusy = !wait.holders().isEmpty()
+                && holderAge.compareTo(STUCK_HOLDER_AGE) < 0
+                && formerHolders.stream().anyMatch(known::haveEnded);
+        if (isBusy) {
+            return GaveWay.TO_NOBODY;
+        }
+        boolean isSurplus = !isOldest && !hasFollowers && wait.isDirect() && holderAge.compareTo(SLOW_HOLDER_AGE) >= 0;
+        boolean hasTimedOut = standstill.compareTo(STANDSTILL_TIMEOUT) >= 0;
+        if ((wait.blocksOthers() && (standstill.isPositive() || isSurplus))
+                || (hasTimedOut && wait.equals(LockWait.UNKNOWN))) {
+            return GaveWay.TO_OTHER_SESSIONS;
+        }
+        if (hasFollowers && hasTimedOut) {
+            return GaveWay.TO_FOLLOWERS;
+        }
+        return isSurplus ? GaveWay.TO_OTHER_TURNS : GaveWay.TO_NOBODY;
+    }
+
+    synchronized GaveWay gaveWay() {
+        return gaveWay;
+    }
+
+    /// The transactions for which it has waited last; none if they are unknown.
+    synchronized List<String> lastHolders() {
+        return lastHolders;
+    }
+}
