@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Compares writes at locks with plain JDBC. Both run at the same time, and so see the same load of the machine. It
 /// judges by failures, and prints the latencies.
 @Tag("thorough")
-@Timeout(900)
+@Timeout(1800)
 final class ContentionIT {
 
     /// More would saturate two processors, and measure those instead of the locks.

@@ -65,8 +65,8 @@ enum ContentionShape {
     SLOWEST_HOLDERS_IN_CODE(
             1,
             24,
-            List.of(busy(2, 3000, take("0"))),
-            contenders(1, take("0")).inCode(),
+            List.of(busy(1, 3000, take("0"))),
+            contenders(2, take("0")).inCode(),
             bystanders(5, take("#")).inCode()),
     BUSY_ROW_BESIDE_LOCKED_ROW_IN_CODE(
             1,

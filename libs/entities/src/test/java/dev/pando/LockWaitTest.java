@@ -83,7 +83,7 @@ final class LockWaitTest {
         var passed = new CountDownLatch(writes);
         var allPassed = new CompletableFuture<Void>();
         try (var shop = new Shop(Product.POSTGRES, folder, pool -> {
-            pool.setMaximumPoolSize(30);
+            pool.setMaximumPoolSize(32);
             pool.setMinimumIdle(0);
         })) {
             Customer.Change change = shop.write(lent -> {

@@ -31,6 +31,9 @@ record Batch(
     private static final Duration SHARED_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration MAIN_RETRY_INTERVAL = Duration.ofMillis(250);
 
+    /// A backlog makes retries so short that they would take the processors which its turns need.
+    private static final Duration REPEATED_RETRY_PAUSE_MIN = Duration.ofMillis(20);
+
     Batch {
         inParts = inParts && submissions.size() > 1;
     }
@@ -66,7 +69,17 @@ record Batch(
         return switch (stage) {
             case MAIN, SHARED, ALONE, LOCK_WAIT -> Duration.ZERO;
             case MAIN_RETRY -> MAIN_RETRY_INTERVAL;
-            case RETRY -> submissions.getFirst().shares ? BlockedWrites.RETRY_LOCK_TIMEOUT : lockTimeout;
+            case RETRY -> retryPause(submissions.getFirst());
         };
+    }
+
+    private Duration retryPause(Submission leader) {
+        if (leader.shares) {
+            return BlockedWrites.RETRY_LOCK_TIMEOUT;
+        }
+        boolean isRepeated = leader.waited.compareTo(BlockedWrites.RETRY_LOCK_TIMEOUT) > 0;
+        return isRepeated && lockTimeout.compareTo(REPEATED_RETRY_PAUSE_MIN) < 0
+                ? REPEATED_RETRY_PAUSE_MIN
+                : lockTimeout;
     }
 }

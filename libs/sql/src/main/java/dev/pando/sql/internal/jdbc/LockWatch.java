@@ -26,12 +26,13 @@ final class LockWatch {
     /// the default `deadlock_timeout`, so in a deadlock the write usually gives way to the application.
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(300);
 
-    /// A lock of the type `tuple` is only the first place in a row's queue. Not every waiter has one, and the
-    /// row is then in one of the tables in which this transaction locks rows.
+    /// Each transaction has a lock of the type `virtualxid`. One of the type `tuple` is only the first place in a
+    /// row's queue. Not every waiter has one, and the row is then in one of the tables in which this transaction
+    /// locks rows.
     private static final String WAIT = """
         with recursive locks as (
             select *, (locktype, database, relation, virtualxid, transactionid, classid, objid, objsubid)::text as id
-            from pg_locks
+            from pg_locks where pid = {pid} or not granted or locktype = 'virtualxid'
         ), ahead (pid) as (
             select unnest(pg_blocking_pids({pid})) union select unnest(pg_blocking_pids(pid)) from ahead
         ), wanted as (
