@@ -73,9 +73,13 @@ record NestedMigration(Root former, Version reader, Manifest build) {
     /// Whether a reading changes the type of a field by itself, where the migration would. Answers do not count,
     /// because no row could prove the harm.
     private boolean retypesPart(Fit reading, Root written) {
+        Set<Fit.Slot> retyped = reading.retyped();
+        // A value that only becomes optional keeps its meaning.
+        reading.widened.stream()
+                .filter(field -> field.read().optional().equals(Optional.of(field.written())))
+                .forEach(field -> retyped.remove(field.slot()));
         return written.role() != Change.Role.ANSWER
-                && steps(reading.read.declarations())
-                        .anyMatch(step -> !Collections.disjoint(step.retyped(), reading.retyped()));
+                && steps(reading.read.declarations()).anyMatch(step -> !Collections.disjoint(step.retyped(), retyped));
     }
 
     private boolean canRun() {

@@ -43,8 +43,8 @@ final class BlockedWrites {
     /// A turn ends early if it delays others. They need the rest of this time to catch up.
     private static final Duration LOST_TURN_INTERVAL = Duration.ofSeconds(4);
 
-    /// After a turn has blocked other sessions, its kind keeps to the common lanes until past its lane's next
-    /// turn.
+    /// After a turn has blocked other sessions or run out of time, its kind keeps to the common lanes until past
+    /// its lane's next turn.
     private static final Duration THROTTLE_TIME = LOST_TURN_INTERVAL.plusSeconds(1);
 
     private static final int OLDEST_LANE = Stage.LANES.size();
@@ -65,6 +65,9 @@ final class BlockedWrites {
     private final Map<String, Long> lostTurnsByKind = new HashMap<>();
     private final Map<String, Long> throttleEndsByKind = new HashMap<>();
     private final Map<QueueId, Long> lastTurnsByQueue = new HashMap<>();
+    /// The latest turn of each lane beyond the common ones.
+    private final Map<Integer, LockTurn> extraTurns = new HashMap<>();
+
     private final LockHolders holders;
     private long turns;
 
@@ -126,9 +129,15 @@ final class BlockedWrites {
                 lane -> !busyLanes.get(lane) && restEndsByLane.getOrDefault(lane, nowNanos) - nowNanos <= 0;
         Predicate<QueueId> needsConnections =
                 id -> !id.shares() && throttleEndsByKind.getOrDefault(id.kind(), nowNanos) - nowNanos <= 0;
-        return findLane(COMMON_LANES, connections, isFree)
+        // Running code also borrows from the application's pool, except for its one reserved connection.
+        int running = (int) busyLanes.get(0, OLDEST_LANE).stream()
+                .filter(lane -> Stage.LANES.get(lane) == Stage.ALONE)
+                .count();
+        int lanes = Math.max(connections, COMMON_LANES) - Math.max(0, running - 1);
+        return findLane(COMMON_LANES, lanes, isFree)
                 .flatMap(lane -> takePromising(lane, needsConnections, nowNanos))
-                .or(() -> findLane(1, COMMON_LANES, isFree).flatMap(lane -> takePromising(lane, _ -> true, nowNanos)))
+                .or(() -> findLane(1, Math.min(COMMON_LANES, lanes), isFree)
+                        .flatMap(lane -> takePromising(lane, _ -> true, nowNanos)))
                 .or(() -> findLane(0, 1, isFree).flatMap(this::takeOldest));
     }
 
@@ -189,6 +198,9 @@ final class BlockedWrites {
     private Batch takeTurn(int lane, Submission leader) {
         List<Submission> taken = take(Stage.LOCK_WAIT, leader, leader.shares && !isStuck(leader));
         var turn = new LockTurn(holders, taken, lane == OLDEST_LANE);
+        if (lane >= OLDEST_LANE + COMMON_LANES) {
+            extraTurns.put(lane, turn);
+        }
         return new Batch(lane, Stage.LOCK_WAIT, taken, LOCK_WAIT_TIMEOUT, true, Optional.of(turn));
     }
 
@@ -214,12 +226,18 @@ final class BlockedWrites {
     /// Notes a turn whose leader has not got its lock.
     void lostTurn(Batch batch, long startNanos, long nowNanos) {
         LockTurn turn = batch.turn().orElseThrow();
+        if (turn.gaveWay() == LockTurn.GaveWay.ON_RECALL) {
+            return;
+        }
+        // The wait counts towards a write's time. Behind too many others, each would get its lock too late.
+        boolean ranOutOfTime = !turn.isWaiting() && nowNanos - startNanos >= LOCK_WAIT_TIMEOUT.toNanos();
         Submission leader = batch.submissions().getFirst();
         leader.hasLostTurn = true;
-        leader.lostTo = turn.lastHolders();
+        leader.lostTo = ranOutOfTime ? List.of() : turn.lastHolders();
         leader.starvingSinceNanos = nowNanos;
         lostTurnsByKind.put(leader.kind(), nowNanos);
-        if (turn.gaveWay() == LockTurn.GaveWay.TO_OTHER_SESSIONS) {
+        if (ranOutOfTime || turn.gaveWay() == LockTurn.GaveWay.TO_OTHER_SESSIONS) {
+            extraTurns.values().forEach(extra -> extra.recall(leader.kind()));
             throttleEndsByKind.put(leader.kind(), nowNanos + THROTTLE_TIME.toNanos());
         }
         if (turn.gaveWay() != LockTurn.GaveWay.TO_OTHER_TURNS) {

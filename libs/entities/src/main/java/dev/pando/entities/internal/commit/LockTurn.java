@@ -26,7 +26,9 @@ final class LockTurn implements LockWaitPolicy {
         TO_NOBODY,
         TO_OTHER_SESSIONS,
         TO_FOLLOWERS,
-        TO_OTHER_TURNS
+        TO_OTHER_TURNS,
+        /// Its kind may no longer use its lane. That says nothing about its own lock.
+        ON_RECALL
     }
 
     private final LockHolders known;
@@ -37,6 +39,7 @@ final class LockTurn implements LockWaitPolicy {
 
     private Optional<List<String>> holders = Optional.empty();
     private long sinceNanos;
+    private boolean isRecalled;
     private List<String> lastHolders = List.of();
     private GaveWay gaveWay = GaveWay.TO_NOBODY;
 
@@ -64,6 +67,9 @@ final class LockTurn implements LockWaitPolicy {
     }
 
     private GaveWay judge(LockWait wait, Duration holderAge, Duration standstill) {
+        if (isRecalled) {
+            return GaveWay.ON_RECALL;
+        }
         boolean isBusy = !wait.holders().isEmpty()
                 && holderAge.compareTo(STUCK_HOLDER_AGE) < 0
                 && formerHolders.stream().anyMatch(known::haveEnded);
@@ -80,6 +86,16 @@ final class LockTurn implements LockWaitPolicy {
             return GaveWay.TO_FOLLOWERS;
         }
         return isSurplus ? GaveWay.TO_OTHER_TURNS : GaveWay.TO_NOBODY;
+    }
+
+    /// Ends the turn at its next check, if it belongs to a kind and still waits.
+    synchronized void recall(String throttledKind) {
+        isRecalled |= kind.equals(throttledKind);
+    }
+
+    /// Whether its last check has found it waiting for a lock.
+    synchronized boolean isWaiting() {
+        return holders.isPresent();
     }
 
     synchronized GaveWay gaveWay() {

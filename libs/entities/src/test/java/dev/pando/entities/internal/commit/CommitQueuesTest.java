@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CommitQueuesTest {
 
@@ -103,6 +105,33 @@ final class CommitQueuesTest {
 
         Collections.nCopies(20, "Other").forEach(this::addBlockedAlone);
         assertThat(takeTurns(40)).hasSize(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTurnThatBlocksOthersOrGetsItsLockTooLateRecallsTheFurtherTurnsOfItsKind(boolean blocksOthers) {
+        Collections.nCopies(20, "Order").forEach(this::addBlockedAlone);
+        List<Batch> turns = takeTurns(40);
+        assertThat(givesUp(turns.getLast(), "a", false)).isFalse();
+
+        if (blocksOthers) {
+            assertThat(loseTurn(turns.getFirst(), "a", true)).isEqualTo(400);
+        } else {
+            var timedOut = new Result.WriteFailed(Result.WriteFailed.Reason.TIMED_OUT, "");
+            assertThat(queues.retry(turns.getFirst(), timedOut, nanos - Write.TIMEOUT_MAX.toNanos(), nanos))
+                    .isTrue();
+        }
+
+        assertThat(turns.subList(1, 20)).map(turn -> loseTurn(turn, "a", false)).containsOnly(100L);
+        assertThat(takeTurns(40)).hasSize(3);
+    }
+
+    @Test
+    void runningCodeAndWaitsShareTheirHalfOfThePool() {
+        Collections.nCopies(9, "Order").forEach(this::addBlockedAlone);
+        busyLanes.set(0, Stage.LANES.size());
+
+        assertThat(takeTurns(3)).hasSize(1);
     }
 
     @Test

@@ -78,7 +78,12 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
     /// @param free the connections that the pool could lend now
     /// @param waiting the connections on which writes wait already
     boolean admitsLockWait(int held, int free, int waiting) {
-        return waiting < lockWaitLimit().connections()
+        int limit = lockWaitLimit().connections();
+        // The application, or a second node on the same pool, may be using more than its half.
+        boolean leavesEnough =
+                waiting < LockWaitLimit.DEFAULT.connections() || capacity == UNKNOWN_CAPACITY || free > limit / 2;
+        return waiting < limit
+                && leavesEnough
                 && (reserve() >= DEFAULT_RESERVE ? held >= DEFAULT_RESERVE : free >= AMPLE_CAPACITY);
     }
 }

@@ -143,7 +143,9 @@ final class PoolReserve implements Sessions {
         try {
             if (closed
                     || !budget.admitsLockWait(
-                            held.size(), pool.capacity(0), inLockWait.size() + borrowingForLockWait)) {
+                            held.size(),
+                            pool.capacity(0) - borrowingForLockWait,
+                            inLockWait.size() + borrowingForLockWait)) {
                 throw new SQLTransientConnectionException("the pool has no connection to spare");
             }
             borrowingForLockWait++;

@@ -204,6 +204,15 @@ final class PoolReserveTest {
     }
 
     @Test
+    void aPoolThatOthersHaveNearlyEmptiedAdmitsOnlyThreeLockWaits() {
+        var budget = new ConnectionBudget(24, OptionalInt.empty(), true);
+
+        assertThat(budget.admitsLockWait(3, 5, 2)).isTrue();
+        assertThat(budget.admitsLockWait(3, 5, 3)).isFalse();
+        assertThat(budget.admitsLockWait(3, 6, 9)).isTrue();
+    }
+
+    @Test
     void aSmallPoolHasNoConnectionForALockWait() throws SQLException {
         PoolReserve reserve = reserveOf(3);
 
