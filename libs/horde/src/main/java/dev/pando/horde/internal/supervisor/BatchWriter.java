@@ -31,7 +31,7 @@ import java.util.Optional;
 /// owner, an ordinal for a constant, and for a timestamp the difference to the previous one. Specs and states
 /// hold the application's types, and so are left to the node's codec.
 ///
-/// **Invariant.** The fields have no names. So a new field or constant needs a new [Feature].
+/// **Invariant.** The fields have no names. So a new field or constant needs a new `Feature`.
 final class BatchWriter {
 
     static final int UPDATE = 0;
