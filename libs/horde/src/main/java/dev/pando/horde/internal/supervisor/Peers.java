@@ -458,7 +458,10 @@ final class Peers {
 
     /// Notes that a peer was sent the present record of a child, and needs no update.
     void answered(Payload key, Pid server) {
-        changed.replace(key, Optional.of(server));
+        // Until the peer has the tombstone of an earlier claim, it ignores the record.
+        if (removed.isEmpty() || replica.tombstonesOf(key).isEmpty()) {
+            changed.replace(key, Optional.of(server));
+        }
     }
 
     boolean hasChanged(Payload key) {
