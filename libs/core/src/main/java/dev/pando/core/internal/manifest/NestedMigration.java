@@ -113,6 +113,7 @@ record NestedMigration(Root former, Version reader, Manifest build) {
     }
 
     /// From the former type to each declaration of the same name.
+    @SuppressWarnings("JdkObsolete") // the type that Schema takes
     private Stream<Fit> steps(SortedMap<String, Declaration> later) {
         return keysOf(former.type().root())
                 .filter(later::containsKey)

@@ -214,11 +214,14 @@ final class CommitQueuesTest {
     private List<Batch> takeTurns(int connections) {
         var limit = new LockWaitLimit(connections, OptionalInt.empty());
         List<Batch> turns = new ArrayList<>();
-        while (queues.pollLockWait(busyLanes, () -> limit, nanos).orElse(null) instanceof Batch turn) {
-            busyLanes.set(turn.lane());
-            turns.add(turn);
+        while (true) {
+            Optional<Batch> turn = queues.pollLockWait(busyLanes, () -> limit, nanos);
+            if (turn.isEmpty()) {
+                return turns;
+            }
+            busyLanes.set(turn.get().lane());
+            turns.add(turn.get());
         }
-        return turns;
     }
 
     /// Returns the milliseconds for which the turn has waited.
