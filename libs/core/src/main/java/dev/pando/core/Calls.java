@@ -187,8 +187,9 @@ final class Calls {
             return overdue(timeout);
         }
         return switch (node.resolve(to)) {
-            case Pid pid when node.isOurs(pid) -> beginHere(caller, node.here(pid), to, request, context, roomUntil);
-            case Name local -> beginHere(caller, node.here(local), to, request, context, roomUntil);
+            case Pid pid
+            when node.isOurs(pid) -> beginHere(caller, node.here(pid), to, request, context, timeout, roomUntil);
+            case Name local -> beginHere(caller, node.here(local), to, request, context, timeout, roomUntil);
             case Pid pid ->
                 beginThere(
                         pid.node(),
@@ -203,7 +204,7 @@ final class Calls {
                         ref -> request(caller, ref, remote.node(), remote.name(), request, context, timeout),
                         timeout,
                         roomUntil);
-            case Via _ -> beginHere(caller, null, to, request, context, roomUntil);
+            case Via _ -> beginHere(caller, null, to, request, context, timeout, roomUntil);
         };
     }
 
@@ -224,12 +225,16 @@ final class Calls {
             Dest to,
             Request request,
             @Nullable TraceContext context,
+            Duration timeout,
             long roomUntil) {
         if (server == null) {
             return failed(new ExitReason.NoProcess(to.toString()));
         }
         if (server == caller) {
             throw new IllegalStateException(server + " calls itself, and would wait for ever");
+        }
+        if (server.shedsBacklog()) {
+            request.budget(node.deadline(timeout), Node.nanos(timeout));
         }
         if (!server.awaitRoom(roomUntil)) {
             return failed(server.overloaded());

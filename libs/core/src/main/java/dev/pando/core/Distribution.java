@@ -413,6 +413,9 @@ final class Distribution implements Transport.Inbound {
                         .map(id ->
                                 new Request.Repeatable(id, repeatedUntil, AnswerRetention.ofCode(request.retention())))
                         .orElse(null));
+        if (server.shedsBacklog()) {
+            call.budget(deadline, request.budgetNanos());
+        }
         served.put(request.ref(), call);
         if (server.isFull()) {
             node.calls().fail(call, server.overloaded());

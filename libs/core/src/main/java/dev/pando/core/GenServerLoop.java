@@ -2,6 +2,7 @@ package dev.pando.core;
 
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.server.ConfirmedCast;
+import dev.pando.core.internal.server.LoadShedder;
 import dev.pando.core.internal.server.StopRequest;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +34,7 @@ final class GenServerLoop<M, S> implements Loop {
     private @Nullable Answers answers;
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension<S> suspension;
+    private @Nullable LoadShedder shedder;
 
     /// The id of the current request. It stays set if that request ends the server.
     private @Nullable Ref currentId;
@@ -179,6 +181,7 @@ final class GenServerLoop<M, S> implements Loop {
 
     private Step.@Nullable Stop<S> call(Request request, S before) throws Exception {
         if (request.isOver(self.node.host().clock())) {
+            skipped(request);
             return null;
         }
         if (request.message() instanceof StateRequest asked) {
@@ -191,9 +194,12 @@ final class GenServerLoop<M, S> implements Loop {
                     ? answered(cast.confirming(handleRequest(message, before)), request)
                     : null;
         }
-        return admits(request, request.message(), true)
+        if (!admits(request, request.message(), true)) {
+            return null;
+        }
+        return shedder == null
                 ? answered(handleRequest(request.message(), before), request)
-                : null;
+                : timed(shedder, request, before);
     }
 
     /// Runs the handler. A call that fails inside the handler ends the server with that call's reason. If that
@@ -216,7 +222,7 @@ final class GenServerLoop<M, S> implements Loop {
             self.node.calls().fail(request, notAccepted(message));
             return false;
         }
-        if (answers != null && !answers.admits(request)) {
+        if ((answers != null && !answers.admits(request)) || (shedder != null && sheds(shedder, request))) {
             return false;
         }
         currentId = request.id();
@@ -377,6 +383,59 @@ final class GenServerLoop<M, S> implements Loop {
 
     private ExitReason.NotAccepted notAccepted(Object message) {
         return ExitReason.NotAccepted.of(server.getClass(), message.getClass());
+    }
+
+    // ---- overload
+
+    /// Begins to shed load if a call has expired in the mailbox, and was not just cancelled.
+    private void skipped(Request request) {
+        LoadShedder.Budget budget = sheddableBudget(request);
+        long now = now();
+        // A remote caller's timeout can arrive before the deadline, which began when its request arrived.
+        if (budget != null && budget.deadlineNanos() - now < budget.timeoutNanos() / 10) {
+            shedder = shedder == null ? new LoadShedder() : shedder;
+            shedder.missed(lastDeadline(request, budget) - now <= 0, now);
+        }
+    }
+
+    /// Refuses a call if its answer would come too late. [Answers] does not keep the refusal.
+    private boolean sheds(LoadShedder overload, Request request) {
+        LoadShedder.Budget budget = sheddableBudget(request);
+        long now = now();
+        if (overload.hasRecovered(now)) {
+            shedder = null;
+            return false;
+        }
+        if (budget == null
+                || !overload.refuses(request.message().getClass(), budget, lastDeadline(request, budget), now)) {
+            return false;
+        }
+        String why = "worker " + self.labelWithId()
+                + " is overloaded and cannot answer in time; it has not handled the call";
+        self.node.calls().fail(request, new ExitReason.Overloaded(why, 0));
+        return true;
+    }
+
+    private Step.@Nullable Stop<S> timed(LoadShedder overload, Request request, S before) throws Exception {
+        long start = now();
+        Step.Stop<S> stop = answered(handleRequest(request.message(), before), request);
+        overload.handled(request.message().getClass(), now() - start, self.mailbox.length());
+        return stop;
+    }
+
+    private static LoadShedder.@Nullable Budget sheddableBudget(Request request) {
+        return request.message() instanceof ConfirmedCast || request.message() instanceof StateRequest
+                ? null
+                : request.budget();
+    }
+
+    private static long lastDeadline(Request request, LoadShedder.Budget budget) {
+        Request.Repeatable repeatable = request.repeatable();
+        return repeatable == null ? budget.deadlineNanos() : repeatable.untilNanos();
+    }
+
+    private long now() {
+        return self.node.host().clock().nanos();
     }
 
     // ---- passivation

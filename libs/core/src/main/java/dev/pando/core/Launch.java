@@ -59,6 +59,12 @@ record Launch(
         return new Launch(spec.behaviour(), spec.id(), supervisor, name, null, false, restarts, false, null, null);
     }
 
+    static Launch worker(LocalProcess supervisor, ChildSpec spec, Token token, int restarts) {
+        Name name = spec.name().orElse(null);
+        var id = new Self.Held(spec.id(), token);
+        return new Launch(spec.behaviour(), null, supervisor, name, id, true, restarts, false, null, null);
+    }
+
     Launch name(@Nullable Name name) {
         return new Launch(behaviour, child, parent, name, held, telling, restarts, root, origin, inheritance);
     }

@@ -52,6 +52,12 @@ final class LocalProcess extends ProcessExecution {
     private final boolean root;
     private final int restarts;
 
+    /// Whether it refuses calls when it is overloaded, see [dev.pando.core.internal.server.LoadShedder].
+    volatile boolean shedsLoad;
+
+    /// Only probes use this.
+    volatile LocalProbe.@Nullable Sample busySince;
+
     private volatile boolean trapping;
     private @Nullable Request current;
     private @Nullable Loop loop;
@@ -93,6 +99,12 @@ final class LocalProcess extends ProcessExecution {
     /// The name of the process in logs and failures.
     String label() {
         return child == null ? kind() : kind() + " '" + child + "'";
+    }
+
+    /// As [#label], also with the id of a worker, which is its first key.
+    String labelWithId() {
+        List<Object> keys = isWorker() ? heldKeys() : List.of();
+        return keys.isEmpty() ? label() : kind() + " '" + keys.getFirst() + "'";
     }
 
     Optional<Pid> parentPid() {
@@ -241,6 +253,11 @@ final class LocalProcess extends ProcessExecution {
     /// Blocks the calling thread while the mailbox is full; `false` when it still is at the deadline.
     boolean awaitRoom(long deadlineNanos) {
         return bound == null || bound.await(this, deadlineNanos);
+    }
+
+    /// Whether a new call would wait in the mailbox of a process that may then refuse it.
+    boolean shedsBacklog() {
+        return shedsLoad && !isIdle();
     }
 
     boolean isFull() {

@@ -702,7 +702,7 @@ public final class Node implements AutoCloseable {
     }
 
     void crashed(LocalProcess process, ExitReason reason) {
-        crashes.add(host.clock().now(), process.pid, process.label(), reason);
+        crashes.add(host.clock().now(), process.pid, process.labelWithId(), reason);
     }
 
     ProcessStarter starter() {

@@ -3,6 +3,7 @@ package dev.pando.core;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ProcessProbe;
 import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.PackedState;
@@ -122,6 +123,26 @@ final class ProcessInternals extends ProcessAccess {
             }
         });
         return found;
+    }
+
+    @Override
+    public Pid launchWorker(
+            ChildSpec spec, Token token, Optional<Inheritance> inheritance, int restarts, boolean shedsLoad) {
+        LocalProcess self = requireNonNull(Self.orNull());
+        self.check();
+        Pid pid = self.node
+                .starter()
+                .launch(Launch.worker(self, spec, token, restarts).inheritance(inheritance.orElse(null)));
+        LocalProcess worker = self.node.here(pid);
+        if (worker != null) {
+            worker.shedsLoad = shedsLoad;
+        }
+        return pid;
+    }
+
+    @Override
+    public Optional<ProcessProbe> probe(Node node, Pid process) {
+        return Optional.ofNullable(node.here(process)).map(LocalProbe::new);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.pando.core;
 
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.server.LoadShedder;
 import dev.pando.core.spi.Clock;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +24,10 @@ class Request extends ReplySlot {
             @Nullable Request cause,
             @Nullable Repeatable repeatable,
             @Nullable Ref ref,
-            @Nullable LocalProcess keeper) {
+            @Nullable LocalProcess keeper,
+            LoadShedder.@Nullable Budget budget) {
 
-        static final Details NONE = new Details(null, null, null, null);
+        static final Details NONE = new Details(null, null, null, null, null);
     }
 
     /// The id of a request, which all its retries share, and whether more retries may come.
@@ -73,7 +75,7 @@ class Request extends ReplySlot {
         this.caller = caller == null ? null : caller.pid;
         Request cause = caller == null ? null : caller.current();
         if (cause != null || repeatable != null) {
-            this.details = new Details(cause, repeatable, null, null);
+            this.details = new Details(cause, repeatable, null, null, null);
         }
     }
 
@@ -118,15 +120,27 @@ class Request extends ReplySlot {
         return repeatable == null ? null : repeatable.id();
     }
 
+    /// Null unless the call has had to queue at a worker.
+    LoadShedder.@Nullable Budget budget() {
+        return details().budget();
+    }
+
+    /// Lets a busy worker know when the caller gives up. Call it before the request is sent.
+    void budget(long deadlineNanos, long timeoutNanos) {
+        Details known = details();
+        var budget = new LoadShedder.Budget(deadlineNanos, timeoutNanos);
+        details = new Details(known.cause(), known.repeatable(), known.ref(), known.keeper(), budget);
+    }
+
     void ref(Ref given) {
         Details known = details();
-        details = new Details(known.cause(), known.repeatable(), given, known.keeper());
+        details = new Details(known.cause(), known.repeatable(), given, known.keeper(), known.budget());
     }
 
     /// Notes that the server defers its reply. Returns `false` if the server has ended.
     boolean keep(LocalProcess server) {
         Details known = details();
-        details = new Details(known.cause(), known.repeatable(), known.ref(), server);
+        details = new Details(known.cause(), known.repeatable(), known.ref(), server, known.budget());
         return server.addOpen(this);
     }
 

@@ -618,6 +618,10 @@ public final class DistributedSupervisor implements Supervisable {
         return server.value();
     }
 
+    ChildDirectory directory() {
+        return directory;
+    }
+
     JoinGate gate() {
         return gate;
     }

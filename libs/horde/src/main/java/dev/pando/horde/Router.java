@@ -2,6 +2,7 @@ package dev.pando.horde;
 
 import dev.pando.core.AnswerRetention;
 import dev.pando.core.Call;
+import dev.pando.core.CallObserver;
 import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
@@ -12,6 +13,7 @@ import dev.pando.core.Ref;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
+import dev.pando.horde.internal.supervisor.ChildDirectory;
 import dev.pando.horde.internal.supervisor.JoinGate;
 import java.time.Duration;
 import java.util.Objects;
@@ -42,27 +44,32 @@ import org.jspecify.annotations.Nullable;
 ///
 /// **A call that has timed out may have been handled.** To repeat it safely, use [#callOnce].
 ///
+/// **An overloaded worker keeps answering.** Once calls expire in its mailbox, it refuses those that it cannot
+/// answer in time with `Overloaded`, and does not handle them. It refuses no cast.
+///
 /// @param <K> the type of the keys
 public final class Router<K> {
 
-    /// Where the requests for a supervisor's workers wait while the node joins.
-    private record Gate<K>(JoinGate join, Function<K, String> idOf) {}
+    /// The parts of the router's supervisor, if it has one.
+    ///
+    /// @param join where requests wait while the node joins
+    private record Workers<K>(ChildDirectory directory, JoinGate join, Function<K, String> idOf) {}
 
     private final Node node;
     /// Makes the function that finds a key's process for each attempt of one request.
     private final Function<K, Function<Duration, Pid>> lookup;
 
-    private final @Nullable Gate<K> gate;
+    private final @Nullable Workers<K> workers;
     private final Retry retry;
     private final CastQueues<K> casts;
 
     private Router(
             Node node,
             Function<K, Function<Duration, Pid>> lookup,
-            @Nullable Gate<K> gate,
+            @Nullable Workers<K> workers,
             Retry retry,
             CastQueues<K> casts) {
-        this.gate = gate;
+        this.workers = workers;
         this.casts = casts;
         this.node = node;
         this.lookup = lookup;
@@ -83,7 +90,7 @@ public final class Router<K> {
                 node,
                 key -> within ->
                         supervisor.startOrGet(specOf.apply(key), within).pid(),
-                new Gate<>(supervisor.gate(), specOf.andThen(ChildSpec::id)),
+                new Workers<>(supervisor.directory(), supervisor.gate(), specOf.andThen(ChildSpec::id)),
                 Retry.on(node),
                 supervisor.newCastQueues());
     }
@@ -94,7 +101,7 @@ public final class Router<K> {
         return new Router<>(
                 node,
                 id -> within -> startOrGet.apply(id, within),
-                new Gate<String>(supervisor.gate(), id -> id),
+                new Workers<String>(supervisor.directory(), supervisor.gate(), id -> id),
                 Retry.on(node),
                 supervisor.newCastQueues());
     }
@@ -123,7 +130,7 @@ public final class Router<K> {
         return new Router<>(
                 node,
                 new ScopedLookup<>(supervisor, scopeOf, specOf)::forRequest,
-                new Gate<>(supervisor.gate(), specOf.andThen(ChildSpec::id)),
+                new Workers<>(supervisor.directory(), supervisor.gate(), specOf.andThen(ChildSpec::id)),
                 Retry.on(node),
                 supervisor.newCastQueues());
     }
@@ -143,12 +150,12 @@ public final class Router<K> {
 
     /// Sets the timeout of one attempt. After it, the router retries.
     public Router<K> attempt(Duration attempt) {
-        return new Router<>(node, lookup, gate, retry.each(attempt), casts);
+        return new Router<>(node, lookup, workers, retry.each(attempt), casts);
     }
 
     /// Also retries after these reasons. Use it for workers that can fail although the request is valid.
     public Router<K> alsoAfter(Predicate<ExitReason> reasons) {
-        return new Router<>(node, lookup, gate, retry.alsoAfter(reasons), casts);
+        return new Router<>(node, lookup, workers, retry.alsoAfter(reasons), casts);
     }
 
     /// Sends a request to the process of a key, and waits for its answer.
@@ -176,13 +183,30 @@ public final class Router<K> {
 
     private <R> R call(Ref id, AnswerRetention retention, K key, Call<R> request, Duration timeout) {
         Objects.requireNonNull(request, "the request is null");
+        CallObserver observer = workers == null ? null : workers.directory().callObserver();
+        if (observer == null) {
+            return send(id, retention, key, request, timeout);
+        }
+        long start = node.host().clock().nanos();
+        try {
+            R answer = send(id, retention, key, request, timeout);
+            observer.called(request.getClass(), node.host().clock().nanos() - start, null);
+            return answer;
+        } catch (RuntimeException e) {
+            ExitReason failure = e instanceof ExitException exit ? exit.reason() : ExitReason.Crash.of(e);
+            observer.called(request.getClass(), node.host().clock().nanos() - start, failure);
+            throw e;
+        }
+    }
+
+    private <R> R send(Ref id, AnswerRetention retention, K key, Call<R> request, Duration timeout) {
         Duration left = casts.flush(key, awaitJoin(key, timeout));
         return retry.call(id, retention, lookup.apply(key), request, left);
     }
 
     private Duration awaitJoin(K key, Duration timeout) {
-        return gate != null && gate.join().isClosed()
-                ? gate.join().awaitForCall(gate.idOf().apply(key), timeout)
+        return workers != null && workers.join().isClosed()
+                ? workers.join().awaitForCall(workers.idOf().apply(key), timeout)
                 : timeout;
     }
 
@@ -191,7 +215,7 @@ public final class Router<K> {
     /// The future completes in a process of the node, and fails with `Killed` if the node closes first.
     /// Cancelling it ends the retries, but the request may still be handled.
     public <R> CompletableFuture<R> callAsync(K key, Call<R> request, Duration timeout) {
-        if (gate != null && gate.join().isClosed()) {
+        if (workers != null && workers.join().isClosed()) {
             NodeLifecycle.of(node).join().waiveIfInInit();
         }
         CompletableFuture<R> answer = new CompletableFuture<>();
@@ -240,8 +264,8 @@ public final class Router<K> {
             var _ = awaitJoin(key, Node.FOREVER);
         }
         casts.add(key, message, retry, () -> {
-            if (gate != null && gate.join().isClosed()) {
-                gate.join().awaitForCast(gate.idOf().apply(key));
+            if (workers != null && workers.join().isClosed()) {
+                workers.join().awaitForCast(workers.idOf().apply(key));
             }
             retry.cast(id, worker, message);
         });

@@ -116,9 +116,14 @@ public final class Mailbox extends ProducerEnd.Padded {
         return (int) TAKEN.getAcquire(this);
     }
 
-    /// The item that `take` returned last. For the consumer only.
+    /// The item that `take` returned last. Another thread may read the one before it, or none.
     public Optional<Object> taken() {
-        return Optional.ofNullable(first.item);
+        return Optional.ofNullable(((Cell) FIRST.getAcquire(this)).item);
+    }
+
+    /// Changes with each item that `take` returns, but not with a selective receive.
+    public int position() {
+        return ((Cell) FIRST.getAcquire(this)).number;
     }
 
     /// Takes the oldest item; `null` when there is none now. The item that was taken before counts as handled.

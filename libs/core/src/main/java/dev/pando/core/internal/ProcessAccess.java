@@ -2,17 +2,21 @@ package dev.pando.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.Exported;
+import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.Ref;
+import dev.pando.core.Token;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.WorkerNotice;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Gives groups, topics and distributed supervisors the operations on local processes that `core` keeps out of
@@ -119,6 +123,13 @@ public abstract class ProcessAccess {
 
     /// The `Down` signals in the mailbox of the calling process. They stay there.
     public abstract List<Down> waitingDowns();
+
+    /// As `Self.launch`, for a child of a distributed supervisor. It holds its id with the token.
+    public abstract Pid launchWorker(
+            ChildSpec spec, Token token, Optional<Inheritance> inheritance, int restarts, boolean shedsLoad);
+
+    /// Empty unless the process lives on this node.
+    public abstract Optional<ProcessProbe> probe(Node node, Pid process);
 
     /// Both counters are 0 if the process has ended.
     public abstract MailboxCounts mailbox(Node node, Pid process);

@@ -134,7 +134,12 @@ public enum Feature {
     /// The node's distributed supervisors read starts, moves and updates in batches.
     ///
     /// @since 0.7
-    WORKER_BATCHES;
+    WORKER_BATCHES,
+
+    /// The node keeps a worker's crashes when it moves, and its console reports what its workers are doing.
+    ///
+    /// @since 0.7
+    WORKER_ACTIVITY;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

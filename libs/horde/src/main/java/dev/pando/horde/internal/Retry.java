@@ -129,8 +129,14 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                 failures = failures == null ? new Failures() : failures;
                 failures.add(e, pid != null);
                 Duration left = end.left();
+                // The last attempt has waited in an overloaded worker's mailbox. A shorter one could only time out.
+                boolean isShed = pid != null
+                        && deadline.equals(end)
+                        && e.reason() instanceof ExitReason.Overloaded(String _, int max)
+                        && max == 0;
                 // A closing node ends its processes, so this loop needs no check of its own.
-                if (left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0
+                if (isShed
+                        || left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0
                         || (NodeLifecycle.of(node).isStopping() && !Self.inProcess())) {
                     throw failures.toReport(timeout);
                 }

@@ -2,6 +2,7 @@ package dev.pando.horde.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.CallObserver;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.supervisor.ChildDirectory;
 import java.time.Duration;
@@ -50,6 +51,26 @@ public final class SupervisorAccess {
     /// The children of this node that a topic has unsubscribed as too slow, and that have not subscribed again.
     public static Optional<Finding> unsubscribed(DistributedSupervisor supervisor) {
         return directory(supervisor).outages().unsubscribed();
+    }
+
+    /// The children of this node whose handler has run for a minute, and for which messages wait.
+    public static Optional<Finding> hung(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().symptoms().hung();
+    }
+
+    /// The children whose first start has failed on this node in the last minute.
+    public static Optional<Finding> failedStarts(DistributedSupervisor supervisor) {
+        return directory(supervisor).outages().symptoms().failedStarts();
+    }
+
+    /// The crashes of a child that this node owns, also those before its moves.
+    public static Optional<CrashSummary> crashes(DistributedSupervisor supervisor, String id) {
+        return directory(supervisor).outages().symptoms().crashes(id);
+    }
+
+    /// Sets the observer of the calls that the supervisor's routers make on this node. A call includes its retries.
+    public static void observeCalls(DistributedSupervisor supervisor, CallObserver observer) {
+        directory(supervisor).observeCalls(observer);
     }
 
     /// How many lost states this node has counted. One node counts each loss, mostly the one that restarts the child.

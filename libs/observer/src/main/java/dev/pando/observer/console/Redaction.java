@@ -34,7 +34,8 @@ final class Redaction {
                     + "|has failed here, first for '(?s:.*?)': " + "|(?<![\\w.$])(?=[\\w.$]+(Exception|Error): )");
 
     /// The checks that name a process in quotes, and then any exit reason after a colon.
-    private static final Pattern PROCESS_CHECKS = Pattern.compile(".*\\.(workers-down|states-lost|running)|singletons");
+    private static final Pattern PROCESS_CHECKS =
+            Pattern.compile(".*\\.(workers-down|starts-failed|states-lost|running)|singletons");
 
     private static final Pattern BEFORE_EXIT_REASON = Pattern.compile("'.*?: ", Pattern.DOTALL);
 

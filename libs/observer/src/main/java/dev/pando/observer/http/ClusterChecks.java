@@ -113,17 +113,28 @@ final class ClusterChecks {
     static Optional<String> down(DistributedSupervisor supervisor) {
         return SupervisorAccess.down(supervisor)
                 .filter(_ -> majority(supervisor).isEmpty())
-                .map(down ->
-                        (down.count() == 1 ? "1 worker is down. " : down.count() + " workers are down. For example, ")
-                                + down.example());
+                .map(found -> describe(found, "is down", "are down"));
+    }
+
+    static Optional<String> hung(DistributedSupervisor supervisor) {
+        return SupervisorAccess.hung(supervisor).map(found -> describe(found, "hangs", "hang"));
+    }
+
+    static Optional<String> failedStarts(DistributedSupervisor supervisor) {
+        return SupervisorAccess.failedStarts(supervisor)
+                .map(found -> describe(found, "does not start", "do not start"));
     }
 
     static Optional<String> unsubscribed(DistributedSupervisor supervisor) {
         return SupervisorAccess.unsubscribed(supervisor)
-                .map(found -> (found.count() == 1
-                                ? "1 worker was unsubscribed. "
-                                : found.count() + " workers were unsubscribed. For example, ")
-                        + found.example());
+                .map(found -> describe(found, "was unsubscribed", "were unsubscribed"));
+    }
+
+    private static String describe(SupervisorAccess.Finding found, String singular, String plural) {
+        return (found.count() == 1
+                        ? "1 worker " + singular + ". "
+                        : found.count() + " workers " + plural + ". For example, ")
+                + found.example();
     }
 
     static Optional<String> lostStates(DistributedSupervisor supervisor) {

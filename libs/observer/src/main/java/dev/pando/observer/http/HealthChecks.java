@@ -9,7 +9,6 @@ import dev.pando.core.spi.Shutdown;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.observer.http.HealthProblem.Severity;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -153,6 +152,8 @@ public final class HealthChecks implements MeterBinder {
     /// | `NAME.types` | critical | this node is new, and would lose, misread or fail to restore running workers |
     /// | `NAME.builds` | warning | this build could not take over other nodes' workers unchanged |
     /// | `NAME.workers-down` | warning | a worker on any node is paused, or has not run for 5 seconds |
+    /// | `NAME.workers-hung` | warning | a handler on this node has run for a minute, and messages wait for it |
+    /// | `NAME.starts-failed` | warning | the first start of a worker has failed here in the last minute |
     /// | `NAME.states-lost` | warning | any node has counted a state as lost in the last 15 minutes |
     /// | `NAME.unsubscribed` | warning | a topic has unsubscribed a worker of this node as too slow |
     /// | `NAME.capacity` | warning | the heap is nearly full, or the workers here are too many for a drain |
@@ -281,9 +282,9 @@ public final class HealthChecks implements MeterBinder {
     /// Registers the gauges `pando.ready` and `pando.health.problem`, which are 0 or 1. Both have the tag `node`; the
     /// second one also has `check` and `severity`. Reasons are no tags, since they vary without limit.
     ///
-    /// Each supervisor adds the gauges `pando.workers` and `pando.workers.down` and the counter
-    /// `pando.workers.states.lost`, with the tags `node` and `supervisor`. Components that start later get their
-    /// meters then.
+    /// Each supervisor adds the gauges `pando.workers` and `pando.workers.down`, the counter
+    /// `pando.workers.states.lost` and the timer `pando.workers.calls`, with the tags `node` and `supervisor`.
+    /// Calls are reported to the registry that was bound last. Components that start later get their meters then.
     @Override
     public void bindTo(MeterRegistry registry) {
         Tags tags = Tags.of("node", node.name().toString());
@@ -304,7 +305,7 @@ public final class HealthChecks implements MeterBinder {
             });
             for (DistributedSupervisor supervisor : currentSupervisors()) {
                 if (boundSupervisors.add(supervisor.name())) {
-                    bind(supervisor, registry, tags.and("supervisor", supervisor.name()));
+                    SupervisorMeters.bind(supervisor, registry, tags.and("supervisor", supervisor.name()));
                 }
             }
         };
@@ -317,25 +318,6 @@ public final class HealthChecks implements MeterBinder {
                         "pando.health.problem",
                         () -> fails(problem -> problem.check().equals(check)) ? 1 : 0)
                 .description("1 while a health check fails")
-                .tags(tags)
-                .register(registry);
-    }
-
-    private static void bind(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
-        Gauge.builder(
-                        "pando.workers.down",
-                        () -> SupervisorAccess.down(supervisor)
-                                .map(SupervisorAccess.Finding::count)
-                                .orElse(0L))
-                .description("workers on any node that are paused, or have not run for 5 seconds")
-                .tags(tags)
-                .register(registry);
-        Gauge.builder("pando.workers", () -> SupervisorAccess.load(supervisor).here())
-                .description("workers on this node")
-                .tags(tags)
-                .register(registry);
-        FunctionCounter.builder("pando.workers.states.lost", supervisor, SupervisorAccess::lostStates)
-                .description("states of workers that a move or the loss of the quorum has lost")
                 .tags(tags)
                 .register(registry);
     }

@@ -85,6 +85,9 @@ final class NodeChecks {
             checks.put(name + ".builds", new Check(Severity.WARNING, () -> SupervisorAccess.typesWarning(supervisor)));
             checks.put(name + ".capacity", new Check(Severity.WARNING, () -> CapacityCheck.problem(supervisor)));
             checks.put(name + ".workers-down", new Check(Severity.WARNING, () -> ClusterChecks.down(supervisor)));
+            checks.put(name + ".workers-hung", new Check(Severity.WARNING, () -> ClusterChecks.hung(supervisor)));
+            checks.put(
+                    name + ".starts-failed", new Check(Severity.WARNING, () -> ClusterChecks.failedStarts(supervisor)));
             checks.put(name + ".states-lost", new Check(Severity.WARNING, () -> ClusterChecks.lostStates(supervisor)));
             checks.put(
                     name + ".unsubscribed", new Check(Severity.WARNING, () -> ClusterChecks.unsubscribed(supervisor)));

@@ -1,12 +1,15 @@
 package dev.pando.observer.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.topics.Topics;
+import dev.pando.core.Call;
 import dev.pando.core.Cast;
 import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitException;
 import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
 import dev.pando.core.Node;
@@ -16,6 +19,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Step;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
+import dev.pando.horde.Router;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Poll;
@@ -111,6 +115,46 @@ final class WorkerHealthTest {
             assertThat(meters.get("pando.workers.down").gauge().value()).isOne();
             assertThat(meters.get("pando.workers.states.lost").functionCounter().count())
                     .isEqualTo(2);
+        }
+    }
+
+    record Divide(int by) implements Call<Integer> {}
+
+    record Divider(String start) implements GenServer<Divide, Integer> {
+        @Override
+        public Integer init() {
+            return Integer.valueOf(start);
+        }
+
+        @Override
+        public Step<Integer> handle(Divide divide, Integer state) {
+            return Step.reply(divide, state / divide.by(), state);
+        }
+    }
+
+    @Test
+    void metersCountCallsBySupervisorAndACheckNamesAFailedFirstStart() throws InterruptedException {
+        try (Node node = Node.start("alpha", Protocols.of(Divider.class))) {
+            DistributedSupervisor rooms = join(node, 0);
+            HealthChecks health = HealthChecks.of(node).supervisor(rooms);
+            var meters = new SimpleMeterRegistry();
+            health.bindTo(meters);
+            Router<String> router = Router.byKey(rooms, id -> ChildSpec.of(id, new Divider(id)));
+
+            router.call("6", new Divide(2), TIMEOUT);
+            router.call("8", new Divide(2), TIMEOUT);
+            assertThatThrownBy(() -> router.call("six", new Divide(2), TIMEOUT)).isInstanceOf(ExitException.class);
+
+            assertThat(meters.get("pando.workers.calls")
+                            .tag("supervisor", "rooms")
+                            .timers())
+                    .map(timer -> timer.getId().getTag("outcome") + " " + timer.count())
+                    .containsExactlyInAnyOrder("ok 2", "error 1", "timeout 0", "overloaded 0");
+            assertThat(health.problems())
+                    .allMatch(problem -> problem.severity() == HealthProblem.Severity.WARNING)
+                    .singleElement()
+                    .asString()
+                    .contains("rooms.starts-failed", "'six'", "NumberFormatException");
         }
     }
 

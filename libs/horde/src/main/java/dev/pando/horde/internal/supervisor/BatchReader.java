@@ -9,6 +9,7 @@ import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopted;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Batch;
@@ -38,6 +39,7 @@ final class BatchReader {
     private int position;
     private int nextSpec;
     private int nextState;
+    private int nextCrashes;
     private long lastStamp;
 
     private BatchReader(Batch batch) {
@@ -66,7 +68,8 @@ final class BatchReader {
             case BatchWriter.PLACED -> new Placed(entry(), flag());
             case BatchWriter.REPLICATE -> new Replicate(token(), update());
             case BatchWriter.REPLICATED -> new Replicated(list(BatchReader::token));
-            case BatchWriter.ADOPT -> new Adopt(entry(), inheritance(), pid(), list(BatchReader::ref), cause());
+            case BatchWriter.ADOPT ->
+                new Adopt(entry(), inheritance(), pid(), list(BatchReader::ref), cause(), crashes());
             case BatchWriter.ADOPTED -> new Adopted(entry(), token());
             default -> throw new WireException("the batch has an unknown message at byte " + position);
         };
@@ -121,6 +124,10 @@ final class BatchReader {
 
     private Optional<Arrival.Cause> cause() {
         return flag() ? CAUSES.get((int) number()) : Optional.empty();
+    }
+
+    private Optional<CrashSummary> crashes() {
+        return flag() ? Optional.of(batch.crashes().get(nextCrashes++)) : Optional.empty();
     }
 
     private Pid pid() {

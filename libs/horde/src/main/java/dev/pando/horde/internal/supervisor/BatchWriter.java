@@ -8,6 +8,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Token;
 import dev.pando.horde.Arrival;
+import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopted;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Batch;
@@ -51,6 +52,7 @@ final class BatchWriter {
     private final List<Owner> owners = new ArrayList<>();
     private final List<ChildSpec> specs = new ArrayList<>();
     private final List<Inheritance> states = new ArrayList<>();
+    private final List<CrashSummary> crashes = new ArrayList<>();
     private byte[] fields = new byte[256];
     private int length;
     private long lastStamp;
@@ -70,7 +72,7 @@ final class BatchWriter {
     static Batch pack(List<? extends Cast> messages) {
         var out = new BatchWriter();
         messages.forEach(out::message);
-        return new Batch(out.owners, out.specs, out.states, Arrays.copyOf(out.fields, out.length));
+        return new Batch(out.owners, out.specs, out.states, out.crashes, Arrays.copyOf(out.fields, out.length));
     }
 
     private void message(Cast message) {
@@ -125,6 +127,9 @@ final class BatchWriter {
             number(id.serial());
         }
         cause(adopt.cause());
+        if (flag(adopt.crashes().isPresent())) {
+            crashes.add(adopt.crashes().orElseThrow());
+        }
     }
 
     private void update(Sync.News update) {

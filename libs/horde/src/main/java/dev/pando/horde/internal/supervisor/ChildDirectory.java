@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor;
 
+import dev.pando.core.CallObserver;
 import dev.pando.core.Listeners;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -36,6 +37,7 @@ public final class ChildDirectory {
 
     private volatile List<Pid> standIns = List.of();
     private volatile SupervisorAccess.Load load = new SupervisorAccess.Load(0, 0, Duration.ZERO);
+    private volatile @Nullable CallObserver callObserver;
     private volatile boolean stopped;
     private volatile boolean introduced;
     private volatile boolean hasWorkers = true;
@@ -69,6 +71,15 @@ public final class ChildDirectory {
 
     void setLoad(int here, Duration drain) {
         load = new SupervisorAccess.Load(here, entries.size(), drain);
+    }
+
+    /// Gets the calls of the supervisor's routers on this node.
+    public @Nullable CallObserver callObserver() {
+        return callObserver;
+    }
+
+    public void observeCalls(CallObserver observer) {
+        callObserver = observer;
     }
 
     public Outages outages() {

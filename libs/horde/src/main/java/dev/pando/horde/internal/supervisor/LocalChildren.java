@@ -57,6 +57,8 @@ final class LocalChildren {
     private final IdleChildren idle;
     private final Specs specs;
     private final Outages outages;
+    private final WorkerSymptoms symptoms;
+    private final boolean areWorkers;
     private final LostStates lostStates;
     private final GroupedLog eventLog;
     private final Map<Pid, Payload> processes = new LinkedHashMap<>();
@@ -107,7 +109,7 @@ final class LocalChildren {
             PausedChildren paused,
             ChildNames names,
             Specs specs,
-            Outages outages,
+            ChildDirectory directory,
             LostStates lostStates,
             GroupedLog eventLog) {
         this.node = node;
@@ -121,7 +123,9 @@ final class LocalChildren {
         this.paused = paused;
         this.names = names;
         this.specs = specs;
-        this.outages = outages;
+        this.outages = directory.outages();
+        this.symptoms = outages.symptoms();
+        this.areWorkers = directory.hasWorkers();
         this.lostStates = lostStates;
         this.eventLog = eventLog;
         merges.restartBy(this::restartWith);
@@ -135,6 +139,7 @@ final class LocalChildren {
     private @Nullable Local forget(Payload key) {
         adoptions.forget(key);
         paused.forget(key);
+        symptoms.left((String) key.value());
         return locals.remove(key);
     }
 
@@ -217,6 +222,7 @@ final class LocalChildren {
         Local local = local(key);
         local.hasRun = true;
         local.merged = adopt.merged();
+        adopt.crashes().ifPresent(crashes -> symptoms.arrived(adopt.former().id(), crashes));
         adopt.former().pid().ifPresent(pid -> names.movedFrom(adopt.former().id(), pid));
         local.inheritance = adopt.inheritance();
         launch(records.get(key).orElseThrow());
@@ -261,11 +267,13 @@ final class LocalChildren {
             local.earlyRetry = null;
             paused.forget(key);
 
-            Pid pid = Self.launch(
-                    entry.spec().behaviour(),
-                    entry.spec().name(),
-                    Optional.of(new Self.Held(entry.id(), entry.claim().token())),
-                    local.inheritance.filter(_ -> entry.isHandoff()));
+            Pid pid = ProcessAccess.get()
+                    .launchWorker(
+                            entry.spec(),
+                            entry.claim().token(),
+                            local.inheritance.filter(_ -> entry.isHandoff()),
+                            symptoms.crashCount(entry.id()),
+                            areWorkers);
             processes.put(pid, key);
             local.process = Optional.of(pid);
             merges.inherited(pid, local.merged);
@@ -288,6 +296,7 @@ final class LocalChildren {
         local.hasRun = true;
         local.restarts.started(now());
         specs.started(entry.spec());
+        symptoms.started(entry.id());
         countIfStateLost(entry);
         local.inheritance = Optional.empty();
         local.merged = List.of();
@@ -510,6 +519,7 @@ final class LocalChildren {
                 }
             }
             case RUNNING, HANDING_OVER, PENDING, CRASHED, SUSPENDED, LOST_OWNER -> {
+                symptoms.exited(entry.id(), reason);
                 if (Restart.TRANSIENT.after(reason) || RestartHistory.isExternal(reason)) {
                     local(key).loss = Optional.of("it has crashed on " + node + ": " + reason.describe());
                 }
@@ -561,12 +571,14 @@ final class LocalChildren {
             records.hear(adoption.get().former()).flatMap(Replica.Change::after).ifPresent(this::settle);
             adoptions.failed(adoption.get(), reason);
         } else if (!local.hasRun) {
+            symptoms.firstStartFailed(entry.id(), reason);
             if (reason instanceof ExitReason.Crash) {
                 eventLog.add(Level.WARN, "could not start", entry.id(), reason.describe());
             }
             withdraw(key);
             refuse(local, entry, reason);
         } else {
+            symptoms.exited(entry.id(), reason);
             if (!RestartHistory.isExternal(reason)) {
                 // Callers would otherwise time out without learning why. Routers retry this reason.
                 String text = "child '" + entry.id() + "' failed to restart on " + node + ": " + reason.describe();
@@ -718,6 +730,10 @@ final class LocalChildren {
     }
 
     // ---- all at once
+
+    void sample() {
+        symptoms.sample(node, processes);
+    }
 
     /// Stops a child, since this node sees too few voters. Its record stays. That is not counted as a failure.
     void suspend(Entry entry, QuorumGuard guard, SuspendedStates states) {

@@ -22,6 +22,7 @@ import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.Move.Phase;
 import dev.pando.horde.internal.supervisor.MoveQueue.Wish;
@@ -106,6 +107,8 @@ final class Moves {
 
         /// The state with which a child that does not run would start here.
         Optional<Inheritance> inheritance(Entry entry);
+
+        Optional<CrashSummary> crashes(Entry entry);
 
         /// Replicates pending changes to the peers now, if a child has one.
         void flushIfChanged(Payload key);
@@ -549,7 +552,9 @@ final class Moves {
     }
 
     private Adopt offer(Entry entry, Move move, Optional<Inheritance> inheritance) {
-        return new Adopt(entry, inheritance, Self.pid(), merged(move), Optional.of(cause(move.wish.to())));
+        Optional<CrashSummary> crashes =
+                context.crashes(entry).filter(_ -> node.understands(move.target.node(), Feature.WORKER_ACTIVITY));
+        return new Adopt(entry, inheritance, Self.pid(), merged(move), Optional.of(cause(move.wish.to())), crashes);
     }
 
     /// The ids of all states that the child includes when it starts on the target, with the exported one. They

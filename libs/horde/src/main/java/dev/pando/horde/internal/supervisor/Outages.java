@@ -44,10 +44,12 @@ public final class Outages {
     private final ConcurrentMap<Pid, ConcurrentMap<String, String>> unsubscribed = new ConcurrentHashMap<>();
 
     private final LossLedger losses;
+    private final WorkerSymptoms symptoms;
 
     public Outages(Clock clock) {
         this.clock = clock;
         this.losses = new LossLedger(clock);
+        this.symptoms = new WorkerSymptoms(clock);
     }
 
     void changed(Entry child) {
@@ -74,6 +76,7 @@ public final class Outages {
     void clear() {
         outages.clear();
         unsubscribed.clear();
+        symptoms.clear();
     }
 
     void subscriptionLost(String id, WorkerNotice.Unsubscribed notice) {
@@ -111,6 +114,10 @@ public final class Outages {
                 .flatMap(topics -> topics.values().stream())
                 .min(Comparator.naturalOrder())
                 .map(example -> new Finding(unsubscribed.size(), example));
+    }
+
+    public WorkerSymptoms symptoms() {
+        return symptoms;
     }
 
     public LossLedger losses() {

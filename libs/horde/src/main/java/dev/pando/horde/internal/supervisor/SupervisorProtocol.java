@@ -19,6 +19,7 @@ import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorStatus;
+import dev.pando.horde.internal.CrashSummary;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +118,12 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     /// Several messages of one peer, in the form of [BatchWriter].
     @Requires(Feature.WORKER_BATCHES)
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Batch(List<Owner> owners, List<ChildSpec> specs, List<Inheritance> states, byte[] fields)
+    record Batch(
+            List<Owner> owners,
+            List<ChildSpec> specs,
+            List<Inheritance> states,
+            List<CrashSummary> crashes,
+            byte[] fields)
             implements SupervisorProtocol, Cast {}
 
     /// A peer asks this node to start a child, or to forward the request to the child's node.
@@ -162,10 +168,21 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     /// @param from the sender
     /// @param merged the ids of other states that were merged into the exported one, see [Merge]
     /// @param cause why the child moves; absent from release 0.1
+    /// @param crashes absent if either node runs release 0.6 or earlier
     @WireName("dev.pando.horde.SupervisorProtocol$Adopt")
     record Adopt(
-            Entry former, Optional<Inheritance> inheritance, Pid from, List<Ref> merged, Optional<Arrival.Cause> cause)
-            implements SupervisorProtocol, Cast {}
+            Entry former,
+            Optional<Inheritance> inheritance,
+            Pid from,
+            List<Ref> merged,
+            Optional<Arrival.Cause> cause,
+            Optional<CrashSummary> crashes)
+            implements SupervisorProtocol, Cast {
+
+        Adopt with(Entry record, Optional<Inheritance> state) {
+            return new Adopt(record, state, from, merged, cause, crashes);
+        }
+    }
 
     /// Kept replies that belong to the state in the sender's next `Adopt` or `Merge`, see [StateMessages].
     ///

@@ -27,6 +27,7 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Quorum;
 import dev.pando.horde.SupervisorMembers;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Moved;
@@ -166,7 +167,7 @@ final class SupervisorState implements Moves.Context {
                 paused,
                 names,
                 specs,
-                directory.outages(),
+                directory,
                 lostStates,
                 eventLog);
         this.suspendedStates = new SuspendedStates(node, replica, records, children);
@@ -294,12 +295,9 @@ final class SupervisorState implements Moves.Context {
             case SupervisorProtocol.Redistribute redistribute ->
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
             case SupervisorProtocol.Adopt adopt ->
-                updates.adopt(new SupervisorProtocol.Adopt(
+                updates.adopt(adopt.with(
                         updates.fromOwner(adopt.former()),
-                        adopt.inheritance().map(any -> states.complete(adopt.from(), any)),
-                        adopt.from(),
-                        adopt.merged(),
-                        adopt.cause()));
+                        adopt.inheritance().map(any -> states.complete(adopt.from(), any))));
             case SupervisorProtocol.Replies replies -> states.receive(replies);
             case SupervisorProtocol.Adopted(Entry now, Token former) -> updates.adopted(now, former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
@@ -596,6 +594,11 @@ final class SupervisorState implements Moves.Context {
     }
 
     @Override
+    public Optional<CrashSummary> crashes(Entry entry) {
+        return directory.outages().symptoms().crashes(entry.id());
+    }
+
+    @Override
     public void flushIfChanged(Payload key) {
         if (peers.hasChanged(key)) {
             peers.flush();
@@ -746,6 +749,7 @@ final class SupervisorState implements Moves.Context {
         router.askOverdue();
         merges.tick().forEach(router::ask);
         idle.tick();
+        children.sample();
         names.tick();
         fenced.restartAll();
         failover.claimOrphans();

@@ -17,6 +17,7 @@ import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopt;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Adopted;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Batch;
@@ -25,6 +26,7 @@ import dev.pando.horde.internal.supervisor.SupervisorProtocol.Placed;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Replicate;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Replicated;
 import dev.pando.horde.internal.supervisor.SupervisorProtocol.Synced;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +62,8 @@ final class BatchFormatTest {
                             maybe(new Inheritance.Lost(ExitReason.Other.of(id()))),
                             pid(),
                             list(3, () -> new Ref(node(), number(), number())),
-                            maybe(any(Arrival.Cause.values())));
+                            maybe(any(Arrival.Cause.values())),
+                            maybe(CrashSummary.of(random.nextInt(), Instant.EPOCH, ExitReason.Other.of(id()))));
             };
         }
 
@@ -139,7 +142,11 @@ final class BatchFormatTest {
         Batch whole = BatchWriter.pack(List.of(new Samples(random).message()));
         byte[] fields = whole.fields();
         var truncated = new Batch(
-                whole.owners(), whole.specs(), whole.states(), Arrays.copyOf(fields, random.nextInt(1, fields.length)));
+                whole.owners(),
+                whole.specs(),
+                whole.states(),
+                whole.crashes(),
+                Arrays.copyOf(fields, random.nextInt(1, fields.length)));
         fields[random.nextInt(fields.length)] = (byte) random.nextInt();
 
         assertThatThrownBy(() -> BatchReader.unpack(truncated)).isInstanceOf(WireException.class);
@@ -170,7 +177,7 @@ final class BatchFormatTest {
         List<Cast> messages =
                 Stream.generate(new Samples(new Random(1))::message).limit(100).toList();
 
-        assertThat(Arrays.hashCode(BatchWriter.pack(messages).fields())).isEqualTo(1_377_627_345);
+        assertThat(Arrays.hashCode(BatchWriter.pack(messages).fields())).isEqualTo(-146_780_700);
         assertThat(List.of(ChildState.values()))
                 .hasToString("[STARTING, RUNNING, PENDING, HANDING_OVER, STOPPING, CRASHED, SUSPENDED, LOST_OWNER]");
         assertThat(List.of(Arrival.Cause.values())).hasToString("[STARTED, TAKEN_OVER, DRAINED, MOVED, REDISTRIBUTED]");

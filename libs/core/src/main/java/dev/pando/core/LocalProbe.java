@@ -1,0 +1,65 @@
+package dev.pando.core;
+
+import dev.pando.core.internal.ProcessProbe;
+import dev.pando.core.internal.server.ConfirmedCast;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Implements [ProcessProbe].
+record LocalProbe(LocalProcess process) implements ProcessProbe {
+
+    /// When a probe first found a server busy at a position of its mailbox.
+    record Sample(int position, long nanos) {}
+
+    @Override
+    public String kind() {
+        return process.kind();
+    }
+
+    @Override
+    public int taken() {
+        return process.mailbox.takenCount();
+    }
+
+    @Override
+    public int waiting() {
+        return Math.max(0, process.mailbox.length());
+    }
+
+    @Override
+    public boolean isBusy() {
+        return !process.isIdle() && !process.isPlain() && !process.isEnded();
+    }
+
+    @Override
+    public Duration busyFor() {
+        Sample first = process.busySince;
+        if (!isBusy()) {
+            if (first != null) {
+                process.busySince = null;
+            }
+            return Duration.ZERO;
+        }
+        var now = new Sample(process.mailbox.position(), process.host().clock().nanos());
+        if (first != null && first.position() == now.position()) {
+            return Duration.ofNanos(now.nanos() - first.nanos());
+        }
+        process.busySince = now;
+        return Duration.ZERO;
+    }
+
+    @Override
+    public Optional<String> messageType() {
+        return process.lastMessage()
+                .map(message ->
+                        message instanceof ConfirmedCast cast ? cast.message().value() : message)
+                .map(message -> message.getClass().getName())
+                .map(name -> name.substring(name.lastIndexOf('.') + 1).replace('$', '.'));
+    }
+
+    @Override
+    public List<StackTraceElement> stack() {
+        return process.stack();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.pando.core.internal;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/// Observes a local process from any thread, without a message. The process does no work for this, so rates and
+/// durations come from repeated samples.
+public interface ProcessProbe {
+
+    /// The simple name of its behaviour's class.
+    String kind();
+
+    /// How many messages it has taken; wraps.
+    int taken();
+
+    /// How many messages wait.
+    int waiting();
+
+    /// Whether it is a server that runs a callback, or is about to.
+    boolean isBusy();
+
+    /// The time since this method, of any probe, first found the server at its current message; zero while it is
+    /// not busy. A distributed supervisor calls it for all its workers every 5 seconds.
+    Duration busyFor();
+
+    /// The class of the current message, without its package.
+    Optional<String> messageType();
+
+    /// Empty while it has no thread.
+    List<StackTraceElement> stack();
+}

@@ -1,0 +1,66 @@
+package dev.pando.observer.http;
+
+import dev.pando.core.ExitReason;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.SupervisorAccess;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The meters of one distributed supervisor. No tag holds the id of a worker.
+final class SupervisorMeters {
+
+    private static final Duration[] BUCKETS = Stream.of(1, 5, 25, 100, 500, 1_000, 5_000, 30_000)
+            .map(Duration::ofMillis)
+            .toArray(Duration[]::new);
+
+    private SupervisorMeters() {}
+
+    static void bind(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
+        Gauge.builder(
+                        "pando.workers.down",
+                        () -> SupervisorAccess.down(supervisor)
+                                .map(SupervisorAccess.Finding::count)
+                                .orElse(0L))
+                .description("workers on any node that are paused, or have not run for 5 seconds")
+                .tags(tags)
+                .register(registry);
+        Gauge.builder("pando.workers", () -> SupervisorAccess.load(supervisor).here())
+                .description("workers on this node")
+                .tags(tags)
+                .register(registry);
+        FunctionCounter.builder("pando.workers.states.lost", supervisor, SupervisorAccess::lostStates)
+                .description("states of workers that a move or the loss of the quorum has lost")
+                .tags(tags)
+                .register(registry);
+
+        bindCalls(supervisor, registry, tags);
+    }
+
+    private static void bindCalls(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
+        Function<String, Timer> timer = outcome -> Timer.builder("pando.workers.calls")
+                .description("calls that this node's routers have made to workers, each with its retries")
+                .tags(tags.and("outcome", outcome))
+                .serviceLevelObjectives(BUCKETS)
+                .register(registry);
+        Timer ok = timer.apply("ok");
+        Timer timeout = timer.apply("timeout");
+        Timer overloaded = timer.apply("overloaded");
+        Timer error = timer.apply("error");
+        SupervisorAccess.observeCalls(supervisor, (_, nanos, failure) -> {
+            Timer outcome = switch (failure) {
+                case null -> ok;
+                case ExitReason.Timeout _ -> timeout;
+                case ExitReason.Overloaded _ -> overloaded;
+                default -> error;
+            };
+            outcome.record(nanos, TimeUnit.NANOSECONDS);
+        });
+    }
+}
