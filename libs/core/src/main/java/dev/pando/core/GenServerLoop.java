@@ -222,7 +222,8 @@ final class GenServerLoop<M, S> implements Loop {
             self.node.calls().fail(request, notAccepted(message));
             return false;
         }
-        if ((answers != null && !answers.admits(request)) || (shedder != null && sheds(shedder, request))) {
+        if ((answers != null && !answers.admits(request))
+                || (shedder != null && message instanceof Call<?> && sheds(shedder, request))) {
             return false;
         }
         currentId = request.id();
@@ -387,29 +388,27 @@ final class GenServerLoop<M, S> implements Loop {
 
     // ---- overload
 
-    /// Begins to shed load if a call has expired in the mailbox, and was not just cancelled.
+    /// Begins to shed load if a call has expired in the mailbox.
     private void skipped(Request request) {
-        LoadShedder.Budget budget = sheddableBudget(request);
-        long now = now();
-        // A remote caller's timeout can arrive before the deadline, which began when its request arrived.
-        if (budget != null && budget.deadlineNanos() - now < budget.timeoutNanos() / 10) {
-            shedder = shedder == null ? new LoadShedder() : shedder;
-            shedder.missed(lastDeadline(request, budget) - now <= 0, now);
+        LoadShedder.Budget budget = request.budget();
+        boolean isCall = !(request.message() instanceof ConfirmedCast || request.message() instanceof StateRequest);
+        if (budget != null && isCall && budget.isSpent(now())) {
+            shedder = shedder == null ? new LoadShedder(now()) : shedder;
+            shedder.missed(budget, now());
         }
     }
 
     /// Refuses a call if its answer would come too late. [Answers] does not keep the refusal.
     private boolean sheds(LoadShedder overload, Request request) {
-        LoadShedder.Budget budget = sheddableBudget(request);
-        long now = now();
-        if (overload.hasRecovered(now)) {
+        LoadShedder.Budget budget = request.budget();
+        if (overload.recovers(budget == null, now())) {
             shedder = null;
             return false;
         }
-        if (budget == null
-                || !overload.refuses(request.message().getClass(), budget, lastDeadline(request, budget), now)) {
+        if (budget == null || !overload.isTooLate(request.message().getClass(), budget, now())) {
             return false;
         }
+        overload.missed(budget, now());
         String why = "worker " + self.labelWithId()
                 + " is overloaded and cannot answer in time; it has not handled the call";
         self.node.calls().fail(request, new ExitReason.Overloaded(why, 0));
@@ -418,20 +417,25 @@ final class GenServerLoop<M, S> implements Loop {
 
     private Step.@Nullable Stop<S> timed(LoadShedder overload, Request request, S before) throws Exception {
         long start = now();
-        Step.Stop<S> stop = answered(handleRequest(request.message(), before), request);
-        overload.handled(request.message().getClass(), now() - start, self.mailbox.length());
+        Step<S> step = handleRequest(request.message(), before);
+        boolean isLate = request.isOver(self.node.host().clock());
+        Step.Stop<S> stop = answered(step, request);
+        overload.handled(request.message().getClass(), start, now());
+        Ref id = request.id();
+        if (isLate && stop == null && id != null) {
+            answerRetry(id);
+        }
         return stop;
     }
 
-    private static LoadShedder.@Nullable Budget sheddableBudget(Request request) {
-        return request.message() instanceof ConfirmedCast || request.message() instanceof StateRequest
-                ? null
-                : request.budget();
-    }
-
-    private static long lastDeadline(Request request, LoadShedder.Budget budget) {
-        Request.Repeatable repeatable = request.repeatable();
-        return repeatable == null ? budget.deadlineNanos() : repeatable.untilNanos();
+    /// Answers the next attempt of a handled call at once. It would expire at the end of the mailbox.
+    private void answerRetry(Ref id) {
+        Object item = self.poll(waiting -> TimerMessage.unwrap(waiting) instanceof Request retry
+                && id.equals(retry.id())
+                && !retry.isOver(self.node.host().clock()));
+        if (item != null) {
+            var _ = answers().admits((Request) TimerMessage.unwrap(item));
+        }
     }
 
     private long now() {

@@ -212,13 +212,22 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return Objects.requireNonNull(takeUntil(fits, WaitTimer.NEVER));
     }
 
+    /// As `take`, without waiting.
+    @Nullable
+    final Object poll(Predicate<Object> fits) {
+        Object item = mailbox.poll(fits);
+        if (item != null) {
+            took();
+        }
+        return item;
+    }
+
     /// As `take`, until the deadline; `WaitTimer.NEVER` waits without one.
     @Nullable
     final Object takeUntil(Predicate<Object> fits, long deadlineNanos) {
         check();
-        Object item = mailbox.poll(fits);
+        Object item = poll(fits);
         if (item != null) {
-            took();
             return item;
         }
         if (SpinPolicy.tries(mailboxYields)) {

@@ -128,7 +128,9 @@ class Request extends ReplySlot {
     /// Lets a busy worker know when the caller gives up. Call it before the request is sent.
     void budget(long deadlineNanos, long timeoutNanos) {
         Details known = details();
-        var budget = new LoadShedder.Budget(deadlineNanos, timeoutNanos);
+        Repeatable repeatable = known.repeatable();
+        long retryNanos = repeatable == null ? 0 : Math.max(0, repeatable.untilNanos() - deadlineNanos);
+        var budget = new LoadShedder.Budget(deadlineNanos, timeoutNanos, retryNanos);
         details = new Details(known.cause(), known.repeatable(), known.ref(), known.keeper(), budget);
     }
 

@@ -111,7 +111,16 @@ final class OverloadedWorkerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, 500, 120", "200, 5000, 120", "200, 5000, 1000", "2000, 5000, 120", "500, 12000, 150"})
+    @CsvSource({
+        "20, 500, 120",
+        "200, 5000, 120",
+        "200, 5000, 1000",
+        "2000, 5000, 120",
+        "500, 12000, 150",
+        "3000, 30000, 120",
+        "6000, 30000, 120",
+        "920, 1000, 120"
+    })
     void workerAnswersNearItsCapacityAndFailedCallsHaveNoEffect(int millis, int timeout, int percent) {
         int calls = 600;
         offer(
@@ -119,7 +128,7 @@ final class OverloadedWorkerTest {
                 Duration.ofMillis(100L * millis).dividedBy(percent),
                 i -> router(i).call("hot", new Add(millis), Duration.ofMillis(timeout)));
 
-        assertThat(answers).hasSizeGreaterThan(calls * 85 / percent);
+        assertThat(answers).hasSizeGreaterThan(calls * (millis < timeout / 2 ? 85 : 50) / percent);
         assertThat(sum() - answers.size()).isLessThan(failures.size() / 4);
     }
 
@@ -150,6 +159,27 @@ final class OverloadedWorkerTest {
 
         assertThat(failures).containsOnlyKeys(3);
         assertThat(sum()).isEqualTo(calls);
+    }
+
+    @Test
+    void twoSlowCallsRefuseNoQuickOnesOfTheirType() {
+        offer(
+                50,
+                Duration.ofMillis(1),
+                i -> router(0)
+                        .call("hot", new Add(i == 2 || i == 3 ? 1_800 : 20), i == 1 ? Duration.ofMillis(5) : TIMEOUT));
+
+        assertThat(failures).containsOnlyKeys(1);
+    }
+
+    @Test
+    void burstAfterAnOverloadIsServed() {
+        offer(300, Duration.ofMillis(20), i -> router(i).call("hot", new Add(100), TIMEOUT));
+        nodes.runFor(TIMEOUT);
+        int failed = failures.size();
+        offer(48, Duration.ofMillis(1), i -> router(i).call("hot", new Add(100), TIMEOUT));
+
+        assertThat(failures).isNotEmpty().hasSize(failed);
     }
 
     @Test

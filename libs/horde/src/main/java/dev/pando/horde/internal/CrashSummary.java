@@ -19,7 +19,7 @@ public record CrashSummary(int count, Instant time, String type, String text, St
     private static final String FRAME_PREFIX = "\tat ";
 
     /// The frames of the JDK begin with their module.
-    private static final Pattern RUNTIME_FRAME = Pattern.compile("(java|jdk)\\.|dev\\.pando\\.(core|horde)\\.");
+    private static final Pattern RUNTIME_FRAME = Pattern.compile("(java|jdk)\\.|dev\\.pando\\.(core|horde|testkit)\\.");
 
     public static CrashSummary of(int count, Instant time, ExitReason reason) {
         return reason instanceof ExitReason.Crash crash

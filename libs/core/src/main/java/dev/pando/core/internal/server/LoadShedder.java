@@ -2,7 +2,6 @@ package dev.pando.core.internal.server;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,78 +13,94 @@ import java.util.Map;
 ///
 /// **Approach.** A worker gets a shedder once a call has expired in its mailbox. It then times its handler for
 /// each type of message, and refuses a call that has less time left. The answer also needs time to reach the
-/// caller, which the worker cannot measure. So a margin grows with each lost call, until the mailbox is empty.
+/// caller, which the worker cannot measure. So a margin grows with each lost call, until the worker is idle.
 ///
-/// **Invariant.** A call that has not waited is never refused, so an outdated estimate corrects itself.
+/// **Invariant.** A call to an idle worker has no [Budget] and is never refused, and samples expire. So an
+/// outdated estimate corrects itself.
 public final class LoadShedder {
 
     /// An overload is over after this time without an expired or refused call.
     private static final Duration RECOVERY_TIME = Duration.ofMinutes(1);
 
-    /// Each lost call adds a thousandth of the timeout to the margin, up to a tenth.
-    private static final int MARGIN_PERMILLE_MAX = 100;
+    /// It is also over once the worker has been idle for this time plus that of two calls.
+    private static final Duration IDLE_TIME = Duration.ofSeconds(1);
 
-    private static final int SAMPLES = 8;
+    /// Above the round trip between any two regions.
+    private static final Duration MARGIN_MAX = Duration.ofMillis(500);
+
+    /// A lost call adds this fraction of its timeout to the margin.
+    private static final int MARGIN_STEPS = 500;
+
+    private static final Duration SAMPLE_RETENTION = Duration.ofSeconds(10);
+    private static final int SAMPLES_MIN = 4;
+    private static final int SAMPLES_MAX = 8;
 
     /// The time that a caller gives one attempt of a call.
-    public record Budget(long deadlineNanos, long timeoutNanos) {}
+    ///
+    /// @param retryNanos for how long after the deadline the caller tries again
+    public record Budget(long deadlineNanos, long timeoutNanos, long retryNanos) {
 
-    private final Map<Class<?>, Deque<Long>> recentNanos = new HashMap<>();
-    private long overloadedNanos;
-    private int marginPermille;
+        /// Tells an expired call from a cancelled one. A remote caller's timeout can arrive a little early.
+        public boolean isSpent(long nowNanos) {
+            return deadlineNanos - nowNanos < timeoutNanos / 10;
+        }
+    }
+
+    private record Sample(long nanos, long endNanos) {}
+
+    private final Map<Class<?>, Deque<Sample>> samples = new HashMap<>();
+    private long missedNanos;
+    private long idleUntilNanos;
+    private long marginNanos;
+
+    public LoadShedder(long nowNanos) {
+        missedNanos = nowNanos;
+        idleUntilNanos = nowNanos + IDLE_TIME.toNanos();
+    }
 
     /// Notes a call that has expired or was refused.
-    ///
-    /// @param isLost whether its caller will not try again
-    public void missed(boolean isLost, long nowNanos) {
-        overloadedNanos = nowNanos;
-        if (isLost && marginPermille < MARGIN_PERMILLE_MAX) {
-            marginPermille++;
+    public void missed(Budget call, long nowNanos) {
+        missedNanos = nowNanos;
+        if (call.retryNanos() < call.timeoutNanos()) {
+            marginNanos = Math.min(marginNanos + call.timeoutNanos() / MARGIN_STEPS, MARGIN_MAX.toNanos());
         }
     }
 
     /// Whether the answer to a call would come too late.
-    ///
-    /// @param lastNanos the deadline of the caller's last attempt
-    public boolean refuses(Class<?> type, Budget attempt, long lastNanos, long nowNanos) {
-        long needed = estimateNanos(type) + attempt.timeoutNanos() / 1_000 * marginPermille;
-        long retryNanos = Math.max(0, lastNanos - attempt.deadlineNanos());
+    public boolean isTooLate(Class<?> type, Budget call, long nowNanos) {
+        long estimate = estimateNanos(type, nowNanos);
         // A slow handler may outlast the attempt, because the next one fetches its answer.
-        long extension = needed > attempt.timeoutNanos() / 2 ? retryNanos : 0;
-        long left = attempt.deadlineNanos() - nowNanos + extension;
-        long whole = attempt.timeoutNanos() + extension;
-        boolean refuses = left <= needed && needed < whole - whole / 10;
-        if (refuses) {
-            missed(retryNanos <= needed, nowNanos);
+        long extension = estimate > call.timeoutNanos() / 2 ? call.retryNanos() : 0;
+        return call.deadlineNanos() - nowNanos + extension <= estimate + Math.min(marginNanos, call.timeoutNanos() / 3);
+    }
+
+    /// The median, so that a few slow calls refuse no quick ones.
+    private long estimateNanos(Class<?> type, long nowNanos) {
+        Deque<Sample> recent = samples.get(type);
+        if (recent == null || recent.size() < SAMPLES_MIN) {
+            return 0;
         }
-        return refuses;
+        if (nowNanos - recent.getLast().endNanos() > SAMPLE_RETENTION.toNanos()) {
+            samples.remove(type);
+            return 0;
+        }
+        return recent.stream().mapToLong(Sample::nanos).sorted().toArray()[(recent.size() - 1) / 2];
     }
 
-    /// The second longest of the recent times, so that one outlier refuses nothing.
-    private long estimateNanos(Class<?> type) {
-        Deque<Long> recent = recentNanos.get(type);
-        return recent == null
-                ? 0
-                : recent.stream()
-                        .sorted(Comparator.reverseOrder())
-                        .skip(1)
-                        .findFirst()
-                        .orElse(0L);
-    }
-
-    /// Notes the time of a handler, and how many messages wait after it.
-    public void handled(Class<?> type, long nanos, int waiting) {
-        Deque<Long> recent = recentNanos.computeIfAbsent(type, _ -> new ArrayDeque<>(SAMPLES));
-        if (recent.size() == SAMPLES) {
+    public void handled(Class<?> type, long startNanos, long nowNanos) {
+        Deque<Sample> recent = samples.computeIfAbsent(type, _ -> new ArrayDeque<>(SAMPLES_MAX));
+        if (recent.size() == SAMPLES_MAX) {
             recent.removeFirst();
         }
-        recent.addLast(nanos);
-        if (waiting == 0) {
-            marginPermille = 0;
-        }
+        recent.addLast(new Sample(nowNanos - startNanos, nowNanos));
+        idleUntilNanos = nowNanos + IDLE_TIME.toNanos() + 2 * (nowNanos - startNanos);
     }
 
-    public boolean hasRecovered(long nowNanos) {
-        return nowNanos - overloadedNanos > RECOVERY_TIME.toNanos();
+    /// Notes the next call, and returns whether the overload is over.
+    public boolean recovers(boolean wasIdle, long nowNanos) {
+        if (wasIdle) {
+            marginNanos = 0;
+        }
+        return (wasIdle && nowNanos - idleUntilNanos > 0) || nowNanos - missedNanos > RECOVERY_TIME.toNanos();
     }
 }
