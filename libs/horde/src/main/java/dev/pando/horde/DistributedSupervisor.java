@@ -30,6 +30,7 @@ import dev.pando.core.Via;
 import dev.pando.core.internal.Pause;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.WireException;
 import dev.pando.horde.internal.CastQueues;
 import dev.pando.horde.internal.Retry;
 import dev.pando.horde.internal.SupervisorAccess;
@@ -361,7 +362,17 @@ public final class DistributedSupervisor implements Supervisable {
     /// spec will be replicated to all nodes.
     private ChildSpec serializable(ChildSpec spec) {
         spec.behaviour().resources();
-        node.cast(NOBODY, new SupervisorProtocol.Place(spec, NOBODY, 0));
+        try {
+            node.cast(NOBODY, new SupervisorProtocol.Place(spec, NOBODY, 0));
+        } catch (WireException e) {
+            Class<?> worker = spec.behaviour().getClass();
+            if (worker.isRecord()) {
+                // The advice to list a worker misleads if that is impossible. This throws the reason, such as a service
+                // among its arguments.
+                var _ = node.codec().extended().roots(worker).build();
+            }
+            throw e;
+        }
         return spec;
     }
 
