@@ -384,7 +384,7 @@ final class SupervisedBeansTest {
                         .hasSingleBean(Topics.class));
 
         assertThat(events).isEmpty();
-        assertThat(analysis(withDatabase(tills))).contains("pando.supervise-beans=true");
+        assertThat(analysis(withDatabase(tills))).contains("pando.supervise-beans=true", "pando.data-source=none");
     }
 
     @Test
@@ -488,7 +488,7 @@ final class SupervisedBeansTest {
     }
 
     /// The report with which `SpringApplication` would end.
-    private static String analysis(ApplicationContextRunner application) {
+    static String analysis(ApplicationContextRunner application) {
         var beans = new AtomicReference<BeanFactory>();
         var report = new StringBuilder();
         application

@@ -37,6 +37,7 @@ public final class Builders {
     public static Pando.Builder of(
             ApplicationContext context, PandoProperties properties, Consumer<ExitReason> onFailure) {
         var cluster = new ClusterSettings(context, properties);
+        cluster.warnOfIgnoredCookie();
         Class<?>[] types = EntityScanner.scan(ApplicationClasses.of(context));
         Pando.Builder builder = Pando.builder(types)
                 .resources(beans(context))

@@ -2,6 +2,7 @@ package dev.pando.spring.internal;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.pando.Pando;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
 import dev.pando.cluster.Location;
@@ -31,12 +32,16 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /// Reads the properties of the cluster: its address, credentials and topologies.
 public final class ClusterSettings {
+
+    private static final Logger log = LoggerFactory.getLogger(Pando.class);
 
     /// The range of a node with a database, below the ports of outgoing connections.
     private static final int PORT_MIN = 20_000;
@@ -47,13 +52,25 @@ public final class ClusterSettings {
 
     private final PandoProperties properties;
     private final Options options;
+    private final boolean hasCookieVariable;
     private final @Nullable ClassLoader loader;
 
     public ClusterSettings(ApplicationContext context, PandoProperties properties) {
         Builders.requireUnits(context.getEnvironment(), properties.jobs().keySet());
         this.properties = properties;
         this.options = new Options("pando", PropertyBlock.of(context.getEnvironment(), "pando"));
+        this.hasCookieVariable = context.getEnvironment().containsProperty("pando.cookie");
         this.loader = context.getClassLoader();
+    }
+
+    /// Spring's check for unknown properties skips variables. To use this one would split a cluster whose running
+    /// instances have ignored it.
+    void warnOfIgnoredCookie() {
+        if (hasCookieVariable) {
+            log.warn("the starter ignores PANDO_COOKIE and pando.cookie. Put the secret into a file, and"
+                    + " name that in pando.cookie-file. Instances connect only if they share a cookie, so"
+                    + " keep that of a running cluster");
+        }
     }
 
     /// Applies the properties that hold with and without a database.
@@ -85,6 +102,7 @@ public final class ClusterSettings {
 
     /// The configuration of a node without a database.
     public ClusterConfig withoutDatabase() {
+        warnOfIgnoredCookie();
         List<Topology> topologies = topologies();
         topologies.forEach(this::requireHost);
         ClusterConfig config = checked("name", properties.name(), ClusterConfig::of);

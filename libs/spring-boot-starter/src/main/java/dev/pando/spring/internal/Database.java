@@ -5,9 +5,12 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.Pando;
 import dev.pando.cluster.internal.config.OptionException;
 import dev.pando.sql.internal.jdbc.ConnectionBudget;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,6 +28,8 @@ public final class Database implements AutoCloseable {
 
     private static final boolean HAS_HIKARI =
             ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", Database.class.getClassLoader());
+
+    private static final Set<String> PRODUCTS = Set.of("PostgreSQL", "SQLite", "H2");
 
     private record Pool(DataSource source, Runnable close) {}
 
@@ -83,7 +88,33 @@ public final class Database implements AutoCloseable {
     /// Starts a node on these databases.
     public Pando start(Pando.Builder builder) {
         regional.map(Pool::source).ifPresent(builder::regionalDatabase);
-        return builder.start(shared.source());
+        try {
+            return builder.start(shared.source());
+        } catch (RuntimeException e) {
+            Optional<String> product = unsupportedProduct(shared.source());
+            if (product.isEmpty()) {
+                throw e;
+            }
+            throw new OptionException(
+                    "Pando cannot use the application's database, which is " + product.get()
+                            + ". Set pando.data-source=none to run workers without it. For entities and"
+                            + " schedules, set pando.data-source to the name of a DataSource bean of PostgreSQL",
+                    e);
+        }
+    }
+
+    /// Asked only after a failure, because a regional node starts while the shared database is unavailable.
+    private static Optional<String> unsupportedProduct(DataSource source) {
+        if (HAS_HIKARI && Hikari.isPostgres(source)) {
+            return Optional.empty();
+        }
+        try (Connection connection = source.getConnection()) {
+            return Optional.of(connection.getMetaData().getDatabaseProductName())
+                    .filter(product -> !PRODUCTS.contains(product));
+        } catch (SQLException | RuntimeException _) {
+            // The caller reports the failure of the start.
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -96,6 +127,13 @@ public final class Database implements AutoCloseable {
     private static final class Hikari {
 
         private static final Logger log = LoggerFactory.getLogger(Database.class);
+
+        /// Needs no connection, for which the pool of an unavailable database would wait again.
+        static boolean isPostgres(DataSource source) {
+            HikariDataSource pool =
+                    DataSourceUnwrapper.unwrap(source, HikariConfigMXBean.class, HikariDataSource.class);
+            return pool != null && String.valueOf(pool.getJdbcUrl()).contains(":postgresql:");
+        }
 
         /// Returns the task that restores the pool's size.
         static Runnable makeRoom(DataSource source, int reserve) {

@@ -21,6 +21,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /// Decides whether Pando runs on a database. Any sign of one counts, so that a missing URL stays an error.
@@ -29,6 +30,16 @@ public record DatabaseChoice(ConfigurableListableBeanFactory beans, Environment 
     private static final String PROPERTY = "pando.data-source";
     private static final String NONE = "none";
     private static final List<String> FRAMEWORKS = List.of("org.springframework.", "dev.pando.spring.internal.");
+    private static final String BOOT_JDBC = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration";
+    private static final String LATE_PROPERTIES = "org.springframework.test.context.DynamicPropertyRegistrar";
+
+    /// The starter brings none of these, and each would back off silently without a `DataSource`.
+    private static final List<String> JDBC_MODULES = List.of(
+            "org.springframework.boot.data.jdbc.autoconfigure.DataJdbcRepositoriesAutoConfiguration",
+            "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration",
+            "org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration",
+            "org.springframework.boot.jooq.autoconfigure.JooqAutoConfiguration",
+            "org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration");
 
     /// Ask before Spring Boot defines its `DataSource`.
     public boolean isWithoutDatabase() {
@@ -36,16 +47,56 @@ public record DatabaseChoice(ConfigurableListableBeanFactory beans, Environment 
         return named != null ? named.equals(NONE) : !expectsDataSource() && stored().isEmpty() && !hasUserOfPando();
     }
 
+    /// As [#isWithoutDatabase], for a test slice whose beans are all defined. Each slice has users of [Pando].
+    public boolean isConfiguredWithoutDatabase() {
+        String named = environment.getProperty(PROPERTY);
+        return named != null ? named.equals(NONE) : !hasDataSource() && stored().isEmpty();
+    }
+
+    /// Whether Spring Boot would define a `DataSource` only because the starter brings a pool.
+    public boolean isJdbcUnused() {
+        return isPresent(BOOT_JDBC)
+                && !expectsDataSource()
+                && JDBC_MODULES.stream().noneMatch(this::isPresent)
+                && !mayGetUrlLater()
+                && applicationBeans()
+                        .filter(type -> type != Pando.class)
+                        .flatMap(type -> injectedBy(type).stream())
+                        .noneMatch(DatabaseChoice::isJdbc);
+    }
+
+    private boolean mayGetUrlLater() {
+        return isPresent(LATE_PROPERTIES)
+                && hasBean(ClassUtils.resolveClassName(LATE_PROPERTIES, loader.getClassLoader()));
+    }
+
+    private boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, loader.getClassLoader());
+    }
+
+    private static boolean isJdbc(Class<?> type) {
+        return DataSource.class.isAssignableFrom(type)
+                || type.getName().startsWith("org.springframework.jdbc.")
+                || type.getName().startsWith("org.springframework.transaction.");
+    }
+
     /// A library may define the `DataSource` of such a bean later.
     private boolean hasUserOfPando() {
         return hasBean(PandoCustomizer.class)
-                || Stream.of(beans.getBeanNamesForType(Object.class, true, false))
-                        .flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
-                        .filter(type -> FRAMEWORKS.stream().noneMatch(type.getName()::startsWith))
-                        .anyMatch(type -> JobFinder.hasSchedules(type) || injectsPando(type));
+                || applicationBeans().anyMatch(type -> JobFinder.hasSchedules(type) || injectsPando(type));
+    }
+
+    private Stream<Class<?>> applicationBeans() {
+        return Stream.of(beans.getBeanNamesForType(Object.class, true, false))
+                .<Class<?>>flatMap(name -> Stream.ofNullable(beans.getType(name, false)))
+                .filter(type -> FRAMEWORKS.stream().noneMatch(type.getName()::startsWith));
     }
 
     private static boolean injectsPando(Class<?> type) {
+        return !Collections.disjoint(injectedBy(type), Set.of(Pando.class, Outbox.class));
+    }
+
+    private static Set<Class<?>> injectedBy(Class<?> type) {
         Set<Class<?>> injected = new HashSet<>();
         try {
             ReflectionUtils.doWithFields(type, field -> injected.add(field.getType()));
@@ -55,7 +106,7 @@ public record DatabaseChoice(ConfigurableListableBeanFactory beans, Environment 
         } catch (IllegalStateException | LinkageError _) {
             // A library's class that names an optional dependency.
         }
-        return injected.contains(Pando.class) || injected.contains(Outbox.class);
+        return injected;
     }
 
     /// Whether the application has a `DataSource`, or the settings from which Spring Boot makes one. Ask before Spring

@@ -3,30 +3,13 @@ package dev.pando.spring.internal;
 import dev.pando.Entity;
 import dev.pando.Job;
 import dev.pando.spring.internal.schedule.PandoSchedule;
-import java.lang.reflect.AnnotatedElement;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.springframework.core.annotation.MergedAnnotations;
 
 /// Finds an application's entities, actions and jobs, and refuses those that are written as if they were beans.
 final class EntityScanner {
-
-    /// Annotations that Spring applies only to beans. They are given by name, because most are optional.
-    private static final List<String> BEAN_ANNOTATIONS = List.of(
-            "org.springframework.stereotype.Component",
-            "org.springframework.beans.factory.annotation.Autowired",
-            "org.springframework.beans.factory.annotation.Value",
-            "org.springframework.cache.annotation.Cacheable",
-            "org.springframework.context.event.EventListener",
-            "org.springframework.scheduling.annotation.Async",
-            "org.springframework.scheduling.annotation.Scheduled",
-            "org.springframework.security.access.prepost.PreAuthorize",
-            "org.springframework.transaction.annotation.Transactional",
-            "jakarta.transaction.Transactional",
-            "dev.pando.spring.ClusterScheduled");
 
     private EntityScanner() {}
 
@@ -41,16 +24,9 @@ final class EntityScanner {
 
     /// Spring would ignore them silently, so a handler would run without the transaction or the check it declares.
     private static void refuseBeanAnnotations(Class<?> type) {
-        List<AnnotatedElement> elements = new ArrayList<>(List.of(type.getDeclaredMethods()));
-        elements.add(type);
-        for (AnnotatedElement element : elements) {
-            MergedAnnotations annotations = MergedAnnotations.from(element);
-            for (String name : BEAN_ANNOTATIONS) {
-                if (annotations.isPresent(name)) {
-                    String written = annotations.get(name).getRoot().getType().getSimpleName();
-                    throw new IllegalArgumentException(notABean(type) + " Remove @" + written + ".");
-                }
-            }
+        List<String> annotations = BeanAnnotations.on(type);
+        if (!annotations.isEmpty()) {
+            throw new IllegalArgumentException(notABean(type) + " Remove " + annotations.getFirst() + ".");
         }
     }
 

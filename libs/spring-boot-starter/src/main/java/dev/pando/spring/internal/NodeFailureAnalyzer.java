@@ -5,6 +5,7 @@ import dev.pando.Pando;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.internal.config.OptionException;
 import dev.pando.cluster.topics.Topics;
+import dev.pando.core.Node;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -54,7 +55,19 @@ final class NodeFailureAnalyzer implements FailureAnalyzer {
             return new FailureAnalysis(
                     type.getSimpleName()
                             + " is no bean, because the application has Supervisable beans that Pando does not start.",
-                    "Set pando.supervise-beans=true. If you start those beans yourself, inject Pando instead.",
+                    "On PostgreSQL, set pando.supervise-beans=true. With another database, or to keep"
+                            + " Pando out of yours, set pando.data-source=none. If you start those beans yourself,"
+                            + " inject Pando instead.",
+                    missing);
+        }
+        if ((type == Cluster.class || type == Topics.class || type == Node.class)
+                && all.getBeanNamesForType(Node.class, true, false).length == 0
+                && all.getBeanNamesForType(Pando.class, true, false).length == 0) {
+            return new FailureAnalysis(
+                    type.getSimpleName()
+                            + " is no bean, because Pando does not run in a test slice or with pando.enabled=false.",
+                    "Define supervisors in a @Configuration class of their own, which slices skip. In a"
+                            + " test, replace them with @MockitoBean, or add @AutoConfigurePando to run them.",
                     missing);
         }
         return null;

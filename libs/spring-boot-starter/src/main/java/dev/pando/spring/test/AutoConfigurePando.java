@@ -20,6 +20,9 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 ///
 /// With `@SpringBootTest` it replaces the real node. [dev.pando.spring.ClusterScheduled] methods do not run: call
 /// them.
+///
+/// In an application without a database, the test also runs the supervisors that it imports, on one node named
+/// `test`.
 @Documented
 @Inherited
 @Target(ElementType.TYPE)

@@ -7,6 +7,7 @@ import dev.pando.spring.internal.ApplicationExit;
 import dev.pando.spring.internal.Builders;
 import dev.pando.spring.internal.PandoLifecycle;
 import dev.pando.spring.internal.PandoProperties;
+import dev.pando.spring.internal.node.SliceSupervision;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -35,6 +36,11 @@ final class InMemoryPandoAutoConfiguration {
                             + " scope test");
         }
         return InMemoryPando.start(Builders.of(context, properties, new ApplicationExit(context, false)));
+    }
+
+    @Bean
+    static SliceSupervision pandoSliceSupervision(ApplicationContext context) {
+        return new SliceSupervision(context);
     }
 
     @Bean

@@ -66,7 +66,7 @@ public final class BeanTree implements SmartLifecycle {
         for (String name : found.keySet()) {
             visitDependenciesFirst(beans, name, visited, next -> {
                 Supervisable bean = found.get(next);
-                if (bean != null && !(bean instanceof Cluster || bean instanceof Topics)) {
+                if (bean != null && !(bean instanceof Cluster || bean instanceof Topics || Mocks.hasNoProcess(bean))) {
                     ordered.put(next, bean);
                 }
             });

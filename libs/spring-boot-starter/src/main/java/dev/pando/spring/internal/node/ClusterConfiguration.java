@@ -61,7 +61,7 @@ public final class ClusterConfiguration {
     }
 
     @Bean
-    RootSupervisor pandoRootSupervisor(Node node, ApplicationContext context, PandoProperties properties) {
+    RootSupervisor pandoRootSupervisor(Node node, ConfigurableApplicationContext context, PandoProperties properties) {
         NodeSetup.apply(context, node);
         return new RootSupervisor(node, new ApplicationExit(context, properties.exitOnFailure()));
     }

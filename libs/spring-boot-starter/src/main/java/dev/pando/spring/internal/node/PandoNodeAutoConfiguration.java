@@ -15,7 +15,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -27,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnSingleCandidate(Pando.class)
 public final class PandoNodeAutoConfiguration {
 
-    private static final String SUPERVISE = "pando.supervise-beans";
+    static final String SUPERVISE = "pando.supervise-beans";
 
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean(value = Node.class, name = "pandoNode")
@@ -63,11 +62,11 @@ public final class PandoNodeAutoConfiguration {
     static final class Supervision {
 
         @Bean
-        RootSupervisor pandoRootSupervisor(Pando pando, ApplicationContext context, PandoProperties properties) {
+        RootSupervisor pandoRootSupervisor(
+                Pando pando, ConfigurableApplicationContext context, PandoProperties properties) {
             Node node = pando.node();
             NodeSetup.apply(context, node);
-            boolean isSlice = context.containsBean("dev.pando.spring.test.InMemoryPandoAutoConfiguration");
-            var exit = new ApplicationExit(context, properties.exitOnFailure() && !isSlice);
+            var exit = new ApplicationExit(context, properties.exitOnFailure() && !SliceSupervision.isSlice(context));
             return new RootSupervisor(node, reason -> {
                 // Pando closes its node, and reports its own failure.
                 if (!node.isClosed()) {
@@ -78,7 +77,11 @@ public final class PandoNodeAutoConfiguration {
 
         @Bean
         BeanTree pandoBeanTree(RootSupervisor root, Pando pando, ConfigurableListableBeanFactory beans) {
-            return new BeanTree(root, pando.cluster(), BeanTree.find(beans));
+            var tree = new BeanTree(root, pando.cluster(), BeanTree.find(beans));
+            if (SliceSupervision.isSlice(beans)) {
+                SliceSupervision.warnOfQuorums(tree);
+            }
+            return tree;
         }
     }
 

@@ -65,7 +65,7 @@ final class RootSupervisor implements AutoCloseable {
 
     /// Starts the topics, unless they run. A supervisor of their own restarts them without the workers.
     void serve(Topics topics) {
-        if (!runs(topics)) {
+        if (!Mocks.hasNoProcess(topics) && !runs(topics)) {
             start(ChildSpec.of("topics", Supervisor.of(Strategy.ONE_FOR_ONE, topics)));
         }
     }
