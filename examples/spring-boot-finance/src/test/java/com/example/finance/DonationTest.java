@@ -2,23 +2,12 @@ package com.example.finance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.pando.cluster.Cluster;
-import dev.pando.horde.*;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.*;
-import org.springframework.context.annotation.Bean;
+import org.springframework.boot.test.context.SpringBootTest;
 
-@SpringBootTest(properties = "spring.main.allow-bean-definition-overriding=true")
+@SpringBootTest
 class DonationTest {
-    @TestConfiguration
-    static class OneNode {
-        @Bean
-        DistributedSupervisor campaigns(Cluster cluster) {
-            return DistributedSupervisor.of(cluster, "campaigns", Placement.consistentHash(), Campaign::spec);
-        }
-    }
-
     @Test
     void donationsAddUp(@Autowired DonationController controller) {
         controller.donate("flood", 500);

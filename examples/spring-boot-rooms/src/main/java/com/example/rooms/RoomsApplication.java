@@ -1,23 +1,10 @@
 package com.example.rooms;
 
-import dev.pando.cluster.Cluster;
-import dev.pando.core.ChildSpec;
-import dev.pando.horde.*;
-import java.time.Duration;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.annotation.Bean;
-import org.springframework.web.socket.config.annotation.EnableWebSocket;
 
 @SpringBootApplication
-@EnableWebSocket
 public class RoomsApplication {
-    @Bean
-    DistributedSupervisor rooms(Cluster cluster) {
-        var options = SupervisorOptions.of(Placement.consistentHash()).passivateAfter(Duration.ofDays(1));
-        return DistributedSupervisor.of(cluster, "rooms", options, id -> ChildSpec.of(id, new Room(id)));
-    }
-
     public static void main(String[] arguments) {
         SpringApplication.run(RoomsApplication.class, arguments);
     }

@@ -96,7 +96,7 @@ final class SamplesTest {
                 }
             }
         }
-        assertThat(blocks(path)).hasSize(4).isSubsetOf(sources);
+        assertThat(blocks(path)).hasSizeGreaterThan(4).isSubsetOf(sources);
     }
 
     private static List<String> blocks(Path file) throws IOException {
