@@ -209,10 +209,11 @@ final class StartCheckTest {
                 .isInstanceOf(IncompatibleTypesException.class)
                 .hasMessageStartingWith(
                         "Account.State has lost `cents` and gained `balance`. Stored states have `cents`, such as"
-                            + " Account/ada. If you have renamed it, write `@WireName(\"cents\")` on `balance`, which"
-                            + " then gets the values of `cents`. Otherwise write `@RemovedFields(\"cents\")` on the"
-                            + " record, which erases its values. If it belongs to another branch or a later build, add"
-                            + " the field to this build, which keeps them.\n"
+                            + " Account/ada. If its unit has changed, add a migration to `migrations()`. If you have"
+                            + " renamed it, write `@WireName(\"cents\")` on `balance`, which then gets the values of"
+                            + " `cents`. Otherwise write `@RemovedFields(\"cents\")` on the record, which erases its"
+                            + " values. If it belongs to another branch or a later build, add the field to this build,"
+                            + " which keeps them.\n"
                             + "To reset a development database");
         assertThat(statesBuilt).hasValue(1);
         assertThatThrownBy(() -> builder(Renamed.Account.class).check(folder), "a refused build stays unknown")

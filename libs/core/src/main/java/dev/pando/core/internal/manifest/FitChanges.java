@@ -111,11 +111,7 @@ final class FitChanges {
                     lacks(gained.slot()), type + " has lost `" + slot.name() + "` with its default", convert + keep));
         }
         List<String> successors = names(beside.stream().filter(other -> fit.couldRead(other, lost)));
-        String unit = beside.stream()
-                        .anyMatch(other ->
-                                other.field().type().equals(lost.field().type()))
-                ? ""
-                : "If its unit has changed, add " + advice.conversion() + ". ";
+        String unit = "If its unit has changed, add " + advice.conversion() + ". ";
         for (Fit.Unpaired gained : beside) {
             add(
                     Change.Effect.MISREADS,
@@ -123,7 +119,7 @@ final class FitChanges {
                     type + " has lost `" + slot.name() + "` and gained " + Wording.code(names(beside.stream()), "and"),
                     successors.isEmpty()
                             ? convert + keep
-                            : unit + chainedRename(lost) + Wording.renameOr(slot.name(), successors, remove) + keep);
+                            : chainedRename(lost) + unit + Wording.renameOr(slot.name(), successors, remove) + keep);
         }
     }
 
