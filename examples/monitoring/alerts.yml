@@ -64,6 +64,25 @@ groups:
           summary: "Workers are down: the check {{ $labels.check }} fails"
           description: "They keep crashing, or cannot start. `pando status` and the console name one of them, with the cause."
 
+      - alert: PandoWorkersHung
+        expr: pando_health_problem{check=~".+[.]workers-hung"} == 1
+        for: 30s
+        labels:
+          severity: warning
+        annotations:
+          summary: "A worker hangs: the check {{ $labels.check }} of {{ $labels.node }} fails"
+          description: "The console's tab Workers shows its message and its stack."
+
+      - alert: PandoWorkerStartsFail
+        # One bad id fails the check for a minute, and must not fire the alert.
+        expr: max by (job, check) (pando_health_problem{check=~".+[.]starts-failed"}) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "New workers keep failing to start: the check {{ $labels.check }} fails"
+          description: "`pando status` and the console name the last one, with the cause."
+
       - alert: PandoWorkerStatesLost
         expr: pando_health_problem{check=~".+[.]states-lost"} == 1
         labels:
@@ -73,7 +92,7 @@ groups:
           description: "Pause a running deploy. `pando status` and the console name the last worker, with the cause."
 
       - alert: PandoHealthWarning
-        expr: pando_health_problem{severity="warning", check!~".+[.](workers-down|states-lost)|members|discovery|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
+        expr: pando_health_problem{severity="warning", check!~".+[.](workers-down|workers-hung|starts-failed|states-lost)|members|discovery|ledger|journal|abandoned-journal|conflicts|undo|entities[.](dead-letters|lateness|jobs[.](exhausted|late))"} == 1
         for: 30s
         labels:
           severity: warning
@@ -169,6 +188,25 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.server }} fail"
+
+      - alert: PandoWorkerCallsFail
+        # The window is shorter than `for`, so one failure on a quiet supervisor does not fire the alert.
+        expr: sum by (job, supervisor) (rate(pando_workers_calls_seconds_count{outcome!="ok"}[2m])) / sum by (job, supervisor) (rate(pando_workers_calls_seconds_count[2m])) > 0.05
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the calls to the workers of {{ $labels.supervisor }} fail"
+          description: "The console's tab Workers lists the sick ones first."
+
+      - alert: PandoWorkerCallsSlow
+        expr: histogram_quantile(0.99, sum by (job, supervisor, le) (rate(pando_workers_calls_seconds_bucket{outcome="ok"}[2m]))) > 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "One call in 100 to the workers of {{ $labels.supervisor }} takes longer than a second"
+          description: "The console's tab Workers lists the hot and the slow ones first."
 
       - alert: PandoStoreUnavailable
         expr: pando_store_silence_seconds{store!~"ledger|entities"} > 5

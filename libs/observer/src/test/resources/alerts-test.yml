@@ -144,3 +144,51 @@ tests:
         exp_samples:
           - {labels: '{alertname="PandoNoNodeReady"}', value: 1}
           - {labels: '{alertname="PandoTooFewNodes"}', value: 1}
+
+  - name: one bad id and one slow call on a quiet supervisor fire no alert
+    interval: 10s
+    input_series:
+      - series: 'pando_ready{job="pando", instance="a"}'
+        values: 1x60
+      - series: 'pando_health_problem{job="pando", instance="a", check="rooms.starts-failed", severity="warning"}'
+        values: 0x10 1x6 0x43
+      - series: 'pando_workers_calls_seconds_count{job="pando", instance="a", supervisor="rooms", outcome="error"}'
+        values: 0x10 1x50
+      - series: 'pando_workers_calls_seconds_bucket{job="pando", instance="a", supervisor="rooms", outcome="ok", le="1.0"}'
+        values: 0x60
+      - series: 'pando_workers_calls_seconds_bucket{job="pando", instance="a", supervisor="rooms", outcome="ok", le="5.0"}'
+        values: 0x10 1x50
+      - series: 'pando_workers_calls_seconds_bucket{job="pando", instance="a", supervisor="rooms", outcome="ok", le="+Inf"}'
+        values: 0x10 1x50
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples: []
+
+  - name: hung workers, failing starts, and failing or slow calls each fire their own alert
+    interval: 10s
+    input_series:
+      - series: 'pando_ready{job="pando", instance="a"}'
+        values: 1x60
+      - series: 'pando_health_problem{job="pando", instance="a", check="rooms.workers-hung", severity="warning"}'
+        values: 0x10 1x50
+      - series: 'pando_health_problem{job="pando", instance="a", check="rooms.starts-failed", severity="warning"}'
+        values: 0x10 1x50
+      - series: 'pando_workers_calls_seconds_count{job="pando", instance="a", supervisor="rooms", outcome="ok"}'
+        values: 0+50x60
+      - series: 'pando_workers_calls_seconds_count{job="pando", instance="a", supervisor="rooms", outcome="overloaded"}'
+        values: 0+10x60
+      - series: 'pando_workers_calls_seconds_bucket{job="pando", instance="a", supervisor="rooms", outcome="ok", le="1.0"}'
+        values: 0+40x60
+      - series: 'pando_workers_calls_seconds_bucket{job="pando", instance="a", supervisor="rooms", outcome="ok", le="5.0"}'
+        values: 0+50x60
+      - series: 'pando_workers_calls_seconds_bucket{job="pando", instance="a", supervisor="rooms", outcome="ok", le="+Inf"}'
+        values: 0+50x60
+    promql_expr_test:
+      - expr: *fired
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{alertname="PandoWorkersHung"}', value: 1}
+          - {labels: '{alertname="PandoWorkerStartsFail"}', value: 1}
+          - {labels: '{alertname="PandoWorkerCallsFail"}', value: 1}
+          - {labels: '{alertname="PandoWorkerCallsSlow"}', value: 1}

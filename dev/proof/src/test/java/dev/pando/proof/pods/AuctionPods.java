@@ -69,7 +69,14 @@ record AuctionPods(String namespaces, Path folder, Image image, boolean isolated
                 .isEmpty();
         // The auction has no durable servers and no global registry.
         assertThat(prometheus.emptyPanels())
-                .containsExactly("Health checks that fail", "Late and dead timers", "Names held", "Lease left");
+                .containsExactly(
+                        "Health checks that fail",
+                        "Calls to workers by outcome",
+                        "Latency of workers, 99th percentile",
+                        "Nodes with hung workers or failed starts",
+                        "Late and dead timers",
+                        "Names held",
+                        "Lease left");
 
         // This alert takes longest, so the other faults use the wait.
         kubernetes.scale(replicas - 1, START_TIMEOUT);

@@ -132,7 +132,7 @@ final class MonitoringIT {
         for (String file : List.of("alerts.yml", "dashboard.json")) {
             Set<String> used = metersIn(expressions(EXAMPLES.resolve(file)).collect(Collectors.joining("\n")));
             // ServiceHealthIT compares those of the service, EntityObserverIT and JobObservationTest those of entities.
-            used.removeIf(name -> name.matches("pando_(http|calls|store|timers|entities|jobs)_.*"));
+            used.removeIf(name -> name.matches("pando_(http|calls|store|timers|entities|jobs|workers)_.*"));
             assertThat(used).as(file).hasSizeGreaterThan(5).isSubsetOf(metersIn(meters));
         }
     }
