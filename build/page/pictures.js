@@ -38,7 +38,7 @@ async function open(colorScheme, width, height) {
 
 async function all(folder) {
     await cause("cut?node=beta@10.0.0.2&peer=delta@10.0.0.4");
-    const views = ["", "children", "children?child=donor-00012", "processes", "processes?as=tree", "names", "voters", "timeline"];
+    const views = ["", "workers", "children", "children?child=donor-00012", "processes", "processes?as=tree", "names", "voters", "timeline"];
     for (const scheme of ["light", "dark"]) {
         for (const [device, width, height] of [["desktop", 1360, 850], ["phone", 390, 844]]) {
             const page = await open(scheme, width, height);

@@ -151,9 +151,15 @@ export class MockCluster {
             const members = (count) => this.#up().slice(0, count).map((node, index) => ({ pid: pid(node.name, 7 + index), node: node.name }));
             return { groups: [{ name: "importers", members: members(4) }, { name: "auditors", members: members(2) }] };
         }
+        if (what === "workers") {
+            const idle = { supervisor: SUPERVISOR, type: "Donor", rate: 0, busy: 0, mailbox: 0, crashes: 0, runningMillis: 0 };
+            const found = [...this.#children.values()].filter(({ id }) => id.includes(query.search ?? ""));
+            return { total: found.length, symptoms: {}, workers: found.slice(0, 100).map(({ id, node }) => ({ ...idle, id, node })), missing: [] };
+        }
         if (what === "voters") return { registries: [this.#registry()] };
         const node = this.#nodes.get(path[0]);
         if (node?.state !== "up") return undefined;
+        if (path[1] === "worker") return { state: "RUNNING", pid: this.#children.get(query.id)?.pid };
         if (path[1] === "tree") return this.#tree(node.name);
         const processes = this.#processes(node.name);
         if (path.length === 2) return page("processes", processes.sort(by(query.sort)), query, (each) => each.name + each.type);

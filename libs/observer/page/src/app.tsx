@@ -8,7 +8,6 @@ import { useModel } from "./hooks";
 import { model } from "./model";
 import { ActionDialog } from "./parts/action";
 import { Summary } from "./parts/summary";
-import { capital } from "./text";
 import { ApplicationView } from "./views/application";
 import { ChildrenView } from "./views/children";
 import { ClusterView } from "./views/cluster";
@@ -18,6 +17,7 @@ import { NamesView } from "./views/names";
 import { ProcessesView } from "./views/processes";
 import { TimelineView } from "./views/timeline";
 import { VotersView } from "./views/voters";
+import { WorkersView } from "./views/workers";
 
 interface View {
     name: string;
@@ -36,7 +36,8 @@ function views({ session, noun }: typeof model): View[] {
         { name: "entity", title: "Entity", view: EntityView, tab: false },
         { name: "entities", title: "Entities", view: EntitiesView, tab: entities },
         { name: "cluster", title: "Cluster", view: ClusterView, tab: true },
-        { name: "children", title: capital(noun.many), view: ChildrenView, tab: applies("children") },
+        { name: "workers", title: "Workers", view: WorkersView, tab: applies("workers") },
+        { name: "children", title: noun.one === "shard" ? "Shards" : "Placement", view: ChildrenView, tab: applies("children") },
         { name: "processes", title: "Processes", view: ProcessesView, tab: true },
         { name: "names", title: "Names", view: NamesView, tab: applies("names") },
         { name: "voters", title: "Voters", view: VotersView, tab: applies("voters") },
@@ -53,6 +54,7 @@ export function App() {
     const linked = all.find((each) => each.name === route.view);
     const { name, title, view: View } = linked ?? tabs[0]!;
 
+    useEffect(() => model.connect(name !== "workers"), [name]);
     useEffect(() => {
         document.title = [title, session?.cluster, "Pando"].filter(Boolean).join(" · ");
     }, [title, session?.cluster]);

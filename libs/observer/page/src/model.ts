@@ -1,7 +1,7 @@
 // All that the stream has told. It outlives the views, so that charts and lists go on while another view is open.
 
 import { get } from "@shared/request";
-import { follow, type Message } from "@shared/live";
+import { follow, type Listener, type Message } from "@shared/live";
 import { many, nameNodes } from "./text";
 import type { Child, ChildrenChange, Cluster, ClusterEvent, ClusterNode, History, Load, Session } from "./types";
 
@@ -112,6 +112,7 @@ class Model {
     #lastEventId = 0;
     #due = false;
     #arrived = 0;
+    #stream?: { withChildren: boolean; stop: AbortController };
 
     /** @returns what ends it */
     listen(listener: () => void): () => void {
@@ -119,8 +120,16 @@ class Model {
         return () => this.#listeners.delete(listener);
     }
 
-    start() {
-        void follow("api/live", {
+    /** Follows the stream. It has a row for each child only from the first call that asks for them. */
+    connect(withChildren: boolean) {
+        if (this.#stream && (this.#stream.withChildren || !withChildren)) return;
+        this.#stream?.stop.abort();
+        this.#stream = { withChildren, stop: new AbortController() };
+        void follow(withChildren ? "api/live" : "api/live?children=false", this.#streamListener(), this.#stream.stop.signal);
+    }
+
+    #streamListener(): Listener {
+        return {
             opened: () => {
                 this.connected = true;
                 // Another node may have taken the place of the one that answered before.
@@ -140,7 +149,7 @@ class Model {
                     this.connected = false;
                     this.problem = problem;
                 }),
-        });
+        };
     }
 
     /** The time by the server's clock. */
@@ -150,7 +159,7 @@ class Model {
 
     /** The word for children, which are shards for users of entities. */
     get noun() {
-        return this.session?.noun ?? { one: "child", many: "children" };
+        return this.session?.noun ?? { one: "worker", many: "workers" };
     }
 
     /** For example `3 shards`. */

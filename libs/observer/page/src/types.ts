@@ -136,6 +136,8 @@ export interface ClusterEvent {
     subject?: string;
     text: string;
     count?: number;
+    /** The id of the first child that has started, moved or ended. */
+    child?: string;
 }
 
 export interface Process {
@@ -305,4 +307,37 @@ export interface Item {
     nextAttempt?: string;
     heldBackBy?: number;
     reason: string;
+}
+
+export type Symptom = "HUNG" | "CRASHING" | "DOWN" | "SLOW" | "HOT";
+
+export interface WorkerRow {
+    /** Not set for a singleton. */
+    supervisor?: string;
+    id: string;
+    node: string;
+    type?: string;
+    symptom?: Symptom;
+    /** Messages a second. */
+    rate: number;
+    /** From 0 to 1; not set if it was not measured. */
+    busy?: number;
+    mailbox: number;
+    crashes: number;
+    runningMillis: number;
+}
+
+export interface WorkerList {
+    total: number;
+    symptoms: Partial<Record<Symptom, number>>;
+    workers: WorkerRow[];
+    missing: { node: string; reason: string }[];
+}
+
+export interface WorkerDetails {
+    state: string;
+    pid?: string;
+    handler?: { message?: string; runningMillis: number; frame?: string; stack: string[] };
+    lastCrash?: { count: number; time: string; type: string; text: string; frame: string };
+    problem?: string;
 }

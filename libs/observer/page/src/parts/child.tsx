@@ -59,7 +59,7 @@ export function ChildDetails({ child, supervisor }: { child: KnownChild; supervi
     );
 }
 
-function Actions({ child, supervisor }: { child: KnownChild; supervisor: string }) {
+export function Actions({ child, supervisor }: { child: Pick<KnownChild, "id" | "node">; supervisor: string }) {
     const body = { supervisor, child: child.id };
     const others = model.up().filter((node) => node.name !== child.node);
     const options = others.map((node) => ({ value: node.name, text: node.name }));

@@ -1,5 +1,6 @@
 // One process: its state, and who is linked to it.
 
+import type { ComponentChildren } from "preact";
 import { setParams } from "@shared/route";
 import { type Answer, useGet } from "../hooks";
 import { count, time } from "../text";
@@ -39,7 +40,7 @@ export function ProcessDetails({ node, pid }: { node: string; pid: string }) {
     );
 }
 
-function Fact({ name, children }: { name: string; children?: string }) {
+export function Fact({ name, children }: { name: string; children?: ComponentChildren }) {
     if (!children) return null;
     return (
         <div>

@@ -21,7 +21,7 @@ const SPANS = [
 const KINDS: Record<string, string> = {
     "node-up": "Node up",
     "node-down": "Node down",
-    "process-crashed": "Process crashed",
+    "process-crashed": "Crash",
     refused: "Refused",
     discovery: "Discovery",
     action: "Action",
@@ -46,7 +46,7 @@ export function TimelineView({ params }: Route) {
         (event) =>
             (kind ? event.kind === kind : text || !isRoutine(event)) &&
             (!node || event.node === node || event.subject === node) &&
-            (!text || `${event.text} ${event.subject} ${event.node}`.toLowerCase().includes(text)),
+            (!text || `${event.text} ${event.subject} ${event.child ?? ""} ${event.node}`.toLowerCase().includes(text)),
     );
     const kinds = [...new Set(events.map((event) => event.kind))].sort();
     const nodes = [...new Set(events.flatMap((event) => event.node ?? []))].sort();
@@ -92,7 +92,13 @@ function Entry({ event }: { event: ClusterEvent }) {
             <span class="kind">{kindTitle(event.kind)}</span>
             <span class="text">
                 {event.count !== undefined && event.count > 1 && <strong>{count(event.count)} × </strong>}
-                {(event.kind === "problem" || event.kind === "resolved") && <strong>{event.subject}: </strong>}
+                {["problem", "resolved", "process-crashed"].includes(event.kind) && <strong>{event.subject}: </strong>}
+                {event.child !== undefined && (
+                    <strong>
+                        {event.subject}
+                        {(event.count ?? 1) > 1 && ", such as"} '{event.child}':{" "}
+                    </strong>
+                )}
                 {event.text}
             </span>
             <span class="quiet node" title={event.node}>

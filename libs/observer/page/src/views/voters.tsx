@@ -1,6 +1,7 @@
 // The voters of registries and distributed supervisors, and the leases of the nodes that use a registry.
 
 import { useGet } from "../hooks";
+import { model } from "../model";
 import { ActionButton } from "../parts/action";
 import { count, many, short } from "../text";
 import type { VotingRegistry } from "../types";
@@ -28,12 +29,12 @@ function Registry({ registry }: { registry: VotingRegistry }) {
             <h2>{name}</h2>
             {quorum === false ? (
                 <p class="problem">
-                    No majority: {up} of {many(voters.length, "voter")} up. {elects ? "No name is granted" : "No child runs"} until more come back.
+                    No majority: {up} of {many(voters.length, "voter")} up. {elects ? "No name is granted" : `No ${model.noun.one} runs`} until more come back.
                 </p>
             ) : (
                 <p>
                     {up} of {many(voters.length, "voter")} up
-                    {!elects ? "; children run while a majority is" : leader ? `, led by ${short(leader)}` : ", electing a leader"}
+                    {!elects ? `; ${model.noun.many} run while a majority is` : leader ? `, led by ${short(leader)}` : ", electing a leader"}
                     {elects && term !== undefined && ` in term ${count(term)}`}.
                 </p>
             )}

@@ -94,6 +94,7 @@ final class Api {
                 switch (parts[0] + " " + parts.length) {
                     case "session 1" -> session(client);
                     case "history 1" -> history();
+                    case "workers 1" -> workers().list(request);
                     case "names 1" -> names(request);
                     case "groups 1" -> groups();
                     case "voters 1" -> voters();
@@ -106,6 +107,10 @@ final class Api {
                 }));
     }
 
+    private WorkerRoutes workers() {
+        return new WorkerRoutes(parts.cluster());
+    }
+
     private EntityRoutes entities() throws Problem {
         return new EntityRoutes(parts.requireEntities(), node.name());
     }
@@ -114,8 +119,8 @@ final class Api {
         return new Problem(
                 Problem.NOT_FOUND,
                 "there is nothing here; there are session, live, history, names, groups, voters, application,"
-                        + " entities, entity, dead-letters, nodes/NODE/tree, nodes/NODE/processes,"
-                        + " nodes/NODE/processes/PID and actions/NAME");
+                        + " entities, entity, dead-letters, workers, nodes/NODE/tree, nodes/NODE/processes,"
+                        + " nodes/NODE/processes/PID, nodes/NODE/worker and actions/NAME");
     }
 
     private static Answer json(Object value) {
@@ -137,8 +142,10 @@ final class Api {
 
     private Answer live(Request request, UnaryOperator<Object> redaction) throws Problem {
         String last = request.header("Last-Event-ID").orElse("0");
+        boolean withChildren =
+                request.parameter("children").filter("false"::equals).isEmpty();
         try {
-            EventStream stream = new EventStream(node, Long.parseLong(last), redaction);
+            EventStream stream = new EventStream(node, Long.parseLong(last), withChildren, redaction);
             return new Answer(OK, new TreeMap<>(), stream).header("Content-Type", "text/event-stream");
         } catch (NumberFormatException e) {
             throw new Problem(Problem.BAD_REQUEST, "Last-Event-ID: '" + last + "' is no id of an event");
@@ -168,6 +175,9 @@ final class Api {
                     : ask(asked, new Question.Processes(Question.Order.STARTED, "", 0, 0))
                             .total();
             return ProcessTree.of(asked, rows, all);
+        }
+        if (path[2].equals("worker") && path.length == 3) {
+            return workers().details(asked, request);
         }
         if (!path[2].equals("processes")) {
             throw nothing();

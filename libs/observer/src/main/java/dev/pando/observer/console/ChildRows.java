@@ -4,7 +4,6 @@ import dev.pando.core.NodeName;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.Child;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -67,33 +66,24 @@ record ChildRows(Map<String, ChildRow> rows) {
     ///
     /// @param after earlier events are known already
     List<Event> eventsSince(ChildRows before, String supervisor, Noun noun, Instant after, Instant now) {
-        Map<Event, Integer> counts = new LinkedHashMap<>();
+        Map<Event, Event> merged = new LinkedHashMap<>();
         for (ChildRow row : changedSince(before)) {
             ChildRow former = before.rows.get(row.id());
             boolean arrived = former == null || !former.node().equals(row.node());
             if (arrived && row.since().isAfter(after)) {
-                counts.merge(arrival(row, supervisor, noun), 1, Integer::sum);
+                Event event = arrival(row, supervisor, noun);
+                merged.merge(event, event.withChild(row.id()), Event::plus);
             }
         }
         for (String id : goneSince(before)) {
             ChildRow former = before.rows.get(id);
             if (former != null) {
-                counts.merge(
-                        Event.of(
-                                now,
-                                former.node(),
-                                Event.Kind.CHILD_ENDED,
-                                supervisor,
-                                "a " + noun.one() + " has ended",
-                                1),
-                        1,
-                        Integer::sum);
+                Event event = Event.of(
+                        now, former.node(), Event.Kind.CHILD_ENDED, supervisor, "a " + noun.one() + " has ended", 1);
+                merged.merge(event, event.withChild(id), Event::plus);
             }
         }
-        List<Event> events = new ArrayList<>();
-        counts.forEach((event, count) ->
-                events.add(Event.of(event.time(), event.node(), event.kind(), event.subject(), event.text(), count)));
-        return events;
+        return List.copyOf(merged.values());
     }
 
     private static Event arrival(ChildRow row, String supervisor, Noun noun) {

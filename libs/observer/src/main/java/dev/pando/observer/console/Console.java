@@ -60,11 +60,11 @@ public final class Console implements PathHandler, Supervisable {
 
     /// A console that shows the nodes and processes of a cluster. It runs while its [#childSpec] does.
     public static Console of(Cluster cluster) {
-        cluster.node().addProtocols(Protocols.of(Question.class, Feed.Acted.class));
+        cluster.node().addProtocols(Protocols.of(Question.class, Feed.Acted.class, WorkerSampler.Rank.class));
         return new Console(Parts.of(cluster), Tokens.none());
     }
 
-    /// Shows the children of a distributed supervisor, too.
+    /// Shows the workers of a distributed supervisor, too, with the sick ones first.
     public Console supervisor(DistributedSupervisor supervisor) {
         return new Console(parts.with(supervisor), tokens);
     }
@@ -126,6 +126,8 @@ public final class Console implements PathHandler, Supervisable {
                         Strategy.ONE_FOR_ONE,
                         ChildSpec.of(Reporter.NAME.value(), new Reporter(new NodeFacts(parts, parts.checks())))
                                 .name(Reporter.NAME),
+                        ChildSpec.of(WorkerSampler.NAME.value(), new WorkerSampler(parts))
+                                .name(WorkerSampler.NAME),
                         ChildSpec.of(Feed.NAME.value(), new Feed(parts)).name(Feed.NAME)));
     }
 

@@ -5,6 +5,7 @@ import dev.pando.core.NodeName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Something that has happened in the cluster.
 ///
@@ -13,7 +14,16 @@ import java.util.Locale;
 /// @param subject what it is about, such as the name of a supervisor
 /// @param text a description for people
 /// @param count how many such events this one stands for
-record Event(long id, Instant time, NodeName node, Kind kind, String subject, String text, int count) {
+/// @param child the id of the child that has started, moved or ended; of the first one if there are several
+record Event(
+        long id,
+        Instant time,
+        NodeName node,
+        Kind kind,
+        String subject,
+        String text,
+        int count,
+        Optional<String> child) {
 
     enum Kind {
         NODE_UP,
@@ -50,7 +60,20 @@ record Event(long id, Instant time, NodeName node, Kind kind, String subject, St
 
     /// One that has no id yet, see [Timeline].
     static Event of(Instant time, NodeName node, Kind kind, String subject, String text, int count) {
-        return new Event(0, time, node, kind, subject, text, count);
+        return new Event(0, time, node, kind, subject, text, count, Optional.empty());
+    }
+
+    Event withChild(String childId) {
+        return new Event(id, time, node, kind, subject, text, count, Optional.of(childId));
+    }
+
+    Event withText(String newText) {
+        return new Event(id, time, node, kind, subject, newText, count, child);
+    }
+
+    /// Merges a later event into this one.
+    Event plus(Event later) {
+        return new Event(id, time, node, kind, subject, text, count + later.count, child);
     }
 
     /// Whether the same has happened at almost the same time.

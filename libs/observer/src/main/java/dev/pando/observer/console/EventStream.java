@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// Streams all changes to one client as server-sent events, until it disconnects.
 ///
 /// @param after the last event of the [Timeline] that the client knows
+/// @param withChildren whether the client gets a row for each child
 /// @param redaction removes what the client must not see
-record EventStream(Node node, long after, UnaryOperator<Object> redaction) implements PathHandler.Body {
+record EventStream(Node node, long after, boolean withChildren, UnaryOperator<Object> redaction)
+        implements PathHandler.Body {
 
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(8);
     private static final int PART = 1_000;
@@ -48,8 +50,10 @@ record EventStream(Node node, long after, UnaryOperator<Object> redaction) imple
         if (!next.cluster().equals(last.cluster())) {
             write(out, "cluster", "", next.cluster());
         }
-        for (Map.Entry<String, ChildRows> one : next.children().entrySet()) {
-            write(out, one.getKey(), last.children().get(one.getKey()), one.getValue());
+        if (withChildren) {
+            for (Map.Entry<String, ChildRows> one : next.children().entrySet()) {
+                write(out, one.getKey(), last.children().get(one.getKey()), one.getValue());
+            }
         }
         long known = last.events().isEmpty() ? after : last.events().getLast().id();
         for (Event event : next.events()) {

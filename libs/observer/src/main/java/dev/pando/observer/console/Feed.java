@@ -243,7 +243,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
                 ChildRows next = before.next(supervisor.children(), supervisor::arrival);
                 if (!next.equals(before)) {
                     changed = true;
-                    next.eventsSince(before, supervisor.name(), parts.noun(), watchedUntil, clock.now())
+                    next.eventsSince(before, supervisor.name(), Noun.of(supervisor), watchedUntil, clock.now())
                             .forEach(timeline::add);
                 }
                 now.put(supervisor.name(), next);
@@ -311,7 +311,7 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
             told.health()
                     .ifPresentOrElse(
                             health -> nodes.told(told.node(), health, told.skew(), told.round())
-                                    .forEach(timeline::add),
+                                    .forEach(event -> timeline.add(withNoun(event))),
                             () -> nodes.silent(told.node(), told.round()));
             Round open = Objects.requireNonNull(rounds.get(told.round()));
             open.pending().remove(told.node());
@@ -322,6 +322,20 @@ record Feed(Parts parts) implements GenServer<Feed.Message, Feed.State> {
                 waiting.addAll(open.readers());
                 publish();
             }
+        }
+
+        /// Says "worker" if the label of a crashed process, such as `Cart 'ada'`, has the id of one.
+        private Event withNoun(Event event) {
+            String label = event.subject();
+            int quote = label.indexOf(" '");
+            if (event.kind() != Event.Kind.PROCESS_CRASHED || quote < 0) {
+                return event;
+            }
+            String id = label.substring(quote + 2, label.length() - 1);
+            return parts.workerSupervisors().stream()
+                            .anyMatch(one -> one.arrival(id).isPresent())
+                    ? event.withText(event.text().replaceFirst("^a process", "a worker"))
+                    : event;
         }
 
         private void summarize() {

@@ -26,7 +26,6 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -51,6 +50,8 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     private static final int STATE_MAX = 4_000;
 
     NodeHealth health(long crashesAfter, NodeName asker) {
+        // No supervisor times the handlers of singletons.
+        ObservedWorker.singletons(parts).forEach(ObservedWorker::busyFor);
         NodeName self = parts.node().name();
         List<HealthProblem> problems = problems();
         Map<String, SupervisorMembers> members = members();
@@ -71,13 +72,11 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     }
 
     private boolean isAcrossBorder(NodeName other) {
-        Map<String, String> own = parts.cluster().labels();
-        Map<String, String> theirs = parts.cluster().labels(other).orElseGet(Collections::emptySortedMap);
+
         Stream<String> scopes = parts.supervisors().stream()
                 .flatMap(supervisor -> supervisor.scope().stream())
                 .map(Scope::label);
-        return Stream.concat(Stream.of(Location.REGION), scopes)
-                .anyMatch(label -> own.containsKey(label) && !Objects.equals(own.get(label), theirs.get(label)));
+        return Stream.concat(Stream.of(Location.REGION), scopes).anyMatch(label -> parts.differsIn(label, other));
     }
 
     /// Keeps the process's class, and the reason if that is only the class of an exception.
@@ -335,6 +334,17 @@ record NodeFacts(Parts parts, HealthChecks checks) {
         } catch (RuntimeException e) {
             return "not shown: its toString failed with " + e.getClass().getName();
         }
+    }
+
+    Optional<WorkerDetails> worker(Question.Worker question, NodeName asker) {
+        if (question.supervisor().filter(parts.withheldFrom(asker)::containsKey).isPresent()) {
+            return Optional.empty();
+        }
+        return ObservedWorker.all(parts)
+                .filter(one -> one.child().id().equals(question.id())
+                        && one.supervisor().equals(question.supervisor()))
+                .findFirst()
+                .map(ObservedWorker::details);
     }
 
     // ---- registries

@@ -2,12 +2,16 @@ package dev.pando.observer.console;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Groups;
+import dev.pando.cluster.Singleton;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.ReplicatedEntries;
+import dev.pando.horde.Scope;
+import dev.pando.horde.internal.SupervisorAccess;
 import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.ReadinessCheck;
 import dev.pando.observer.internal.EntitySource;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// The components of a node that its console shows.
@@ -195,11 +200,50 @@ record Parts(
     Noun noun() {
         return entities.filter(source -> supervisors.stream().allMatch(one -> source.runsShards(one.name())))
                 .map(_ -> Noun.SHARD)
-                .orElse(Noun.CHILD);
+                .orElse(supervisors.stream().allMatch(SupervisorAccess::hasWorkers) ? Noun.WORKER : Noun.CHILD);
+    }
+
+    /// Leaves out the shards of entities.
+    List<DistributedSupervisor> workerSupervisors() {
+        return supervisors.stream().filter(SupervisorAccess::hasWorkers).toList();
+    }
+
+    List<Singleton> singletons() {
+        return NodeLifecycle.of(node()).components().all(Singleton.class);
+    }
+
+    /// The supervisors of this node whose workers a console does not get, each with the reason.
+    Map<String, String> withheldFrom(NodeName asker) {
+        Map<String, String> reasons = new TreeMap<>();
+        for (DistributedSupervisor one : NodeLifecycle.of(node()).components().all(DistributedSupervisor.class)) {
+            if (SupervisorAccess.hasWorkers(one) && supervisor(one.name()).isEmpty()) {
+                reasons.put(one.name(), "the console there lacks '" + one.name() + "'; add it with Console.supervisor");
+            }
+        }
+        for (DistributedSupervisor one : workerSupervisors()) {
+            one.scope()
+                    .map(Scope::label)
+                    .filter(label -> differsIn(label, asker))
+                    .ifPresent(label -> reasons.put(
+                            one.name(),
+                            "the workers of '" + one.name() + "' appear only in a console of their " + label));
+        }
+        return reasons;
+    }
+
+    /// Whether this node has a label that another node lacks, or has with another value.
+    boolean differsIn(String label, NodeName other) {
+        String own = cluster.labels().get(label);
+        return own != null
+                && !other.equals(node().name())
+                && !cluster.labels(other).map(theirs -> theirs.get(label)).equals(Optional.of(own));
     }
 
     List<String> emptyViews() {
         List<String> views = new ArrayList<>();
+        if (workerSupervisors().isEmpty() && singletons().isEmpty()) {
+            views.add("workers");
+        }
         if (supervisors.isEmpty()) {
             views.add("children");
         }

@@ -43,6 +43,10 @@ sealed interface Question {
     @Requires(Feature.CONSOLE)
     record Look(Pid pid) implements Question, Call<Optional<ProcessDetails>> {}
 
+    /// A worker, or without a supervisor a singleton; empty unless the node owns it.
+    @Requires(Feature.WORKER_ACTIVITY)
+    record Worker(Optional<String> supervisor, String id) implements Question, Call<Optional<WorkerDetails>> {}
+
     /// The registries that the node runs.
     @Requires(Feature.CONSOLE)
     record Registries() implements Question, Call<List<RegistryReport>> {}

@@ -1,5 +1,6 @@
 package dev.pando.observer.console;
 
+import dev.pando.horde.internal.CrashSummary;
 import dev.pando.observer.http.HealthProblem;
 import dev.pando.observer.internal.EntitySource.Application;
 import dev.pando.observer.internal.EntitySource.Cause;
@@ -48,17 +49,9 @@ final class Redaction {
     static Object apply(Object body) {
         return switch (body) {
             case ProcessDetails one -> new ProcessDetails(one.process(), one.links(), one.monitors(), HIDDEN);
+            case WorkerDetails worker -> worker(worker);
             case Overview overview -> overview(overview);
-            case Event one
-            when one.kind() == Event.Kind.PROBLEM ->
-                new Event(
-                        one.id(),
-                        one.time(),
-                        one.node(),
-                        one.kind(),
-                        one.subject(),
-                        reason(one.subject(), one.text()),
-                        one.count());
+            case Event one when one.kind() == Event.Kind.PROBLEM -> one.withText(reason(one.subject(), one.text()));
             case Application application -> application(application);
             case Details entity -> entity(entity);
             case EntityRoutes.DeadLetters page ->
@@ -90,6 +83,21 @@ final class Redaction {
             return failure;
         }
         return type.lookingAt() ? type.group() + ": " + HIDDEN : HIDDEN;
+    }
+
+    private static WorkerDetails worker(WorkerDetails one) {
+        return new WorkerDetails(
+                one.state(),
+                one.pid(),
+                one.handler(),
+                one.lastCrash()
+                        .map(crash -> new CrashSummary(
+                                crash.count(),
+                                crash.time(),
+                                crash.type(),
+                                crash.type() + ": " + HIDDEN,
+                                crash.frame())),
+                one.problem().map(why -> after(BEFORE_EXIT_REASON, why)));
     }
 
     private static Overview overview(Overview all) {

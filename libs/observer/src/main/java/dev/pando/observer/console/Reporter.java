@@ -41,6 +41,10 @@ record Reporter(NodeFacts facts) implements GenServer<Question, NodeFacts> {
             case Question.Tree tree -> answer(tree, facts::tree);
             case Question.Processes processes -> answer(processes, () -> facts.processes(processes));
             case Question.Look look -> answer(look, () -> facts.look(look.pid()));
+            case Question.Worker worker -> {
+                NodeName asker = Self.from(worker).ref().node();
+                answer(worker, () -> facts.worker(worker, asker));
+            }
             case Question.Registries registries -> answer(registries, facts::registries);
             case Question.Drain drain ->
                 answer(drain, () -> Draining.drain(facts.parts()).left());

@@ -40,15 +40,7 @@ final class Timeline {
         for (int i = 0; i < waiting.size(); i++) {
             Event known = waiting.get(i);
             if (known.isLike(event)) {
-                waiting.set(
-                        i,
-                        Event.of(
-                                known.time(),
-                                known.node(),
-                                known.kind(),
-                                known.subject(),
-                                known.text(),
-                                known.count() + event.count()));
+                waiting.set(i, known.plus(event));
                 return;
             }
         }
@@ -89,7 +81,14 @@ final class Timeline {
     private void publish(Event event, long nowNanos) {
         lastId++;
         last.addLast(new Event(
-                lastId, event.time(), event.node(), event.kind(), event.subject(), event.text(), event.count()));
+                lastId,
+                event.time(),
+                event.node(),
+                event.kind(),
+                event.subject(),
+                event.text(),
+                event.count(),
+                event.child()));
         trim(last);
         recent.addLast(new Published(event, nowNanos));
     }

@@ -56,6 +56,7 @@ final class ChildRowsTest {
                     assertThat(event.text())
                             .isEqualTo("a child has moved from a@localhost to b@localhost: its node was lost");
                     assertThat(event.count()).isEqualTo(2);
+                    assertThat(event.child()).contains("x");
                 });
     }
 

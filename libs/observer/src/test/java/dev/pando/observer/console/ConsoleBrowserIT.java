@@ -49,7 +49,7 @@ final class ConsoleBrowserIT {
 
             browser.find("nav a", "Cluster").click();
             browser.find("[data-node^=n2] .action", "Drain").click();
-            browser.find("dialog .plan", "children of n2@localhost move to 2 nodes");
+            browser.find("dialog .plan", "workers of n2@localhost move to 2 nodes");
             browser.find("dialog .danger", "Drain").click();
             browser.find("[role=status]", "0 left there");
             browser.until(
@@ -62,7 +62,7 @@ final class ConsoleBrowserIT {
             shop.members.getLast().vanish();
             browser.find("[data-node^=n3].lost", "n3@localhost is lost");
             assertThat((System.nanoTime() - start) / 1e9).as("seconds").isLessThan(2);
-            browser.find("[data-node^=n3].lost a", "child").click();
+            browser.find("[data-node^=n3].lost a", "worker").click();
             browser.find(".children .body .row", "Taken over: n3 was lost or stopped");
             assertThat(browser.complaints()).isEmpty();
         }

@@ -126,7 +126,7 @@ final class ConsoleIT {
         assertThat(session)
                 .isEqualTo(Jackson2.MAPPER.readTree(
                         "{\"node\":\"n2@localhost\",\"cluster\":\"\",\"user\":\"ben\",\"role\":\"read\",\"loopback\":false,\"entities\":false,"
-                            + "\"noun\":{\"one\":\"child\",\"many\":\"children\"},\"emptyViews\":[]}"));
+                            + "\"noun\":{\"one\":\"worker\",\"many\":\"workers\"},\"emptyViews\":[]}"));
     }
 
     @Test
@@ -265,8 +265,8 @@ final class ConsoleIT {
             JsonNode event =
                     events.next("event", one -> one.path("kind").asText().equals("process-crashed"));
 
-            assertThat(event.path("subject").asText()).isEqualTo("Cart");
-            assertThat(event.path("text").asText()).isEqualTo("a process has crashed: IllegalArgumentException");
+            assertThat(event.path("subject").asText()).isEqualTo("Cart 'c1'");
+            assertThat(event.path("text").asText()).isEqualTo("a worker has crashed: IllegalArgumentException");
         }
     }
 
@@ -292,7 +292,7 @@ final class ConsoleIT {
             events.next("children", _ -> true);
 
             assertThat(acts("move?dry-run=true", body).path("text").asText())
-                    .isEqualTo("child c2 of carts moves from " + before.node() + " to " + to);
+                    .isEqualTo("worker c2 of carts moves from " + before.node() + " to " + to);
             assertThat(cart(0, "c2")).isEqualTo(before);
 
             assertThat(acts("move", body).path("affected").asInt()).isEqualTo(1);
@@ -304,7 +304,8 @@ final class ConsoleIT {
             assertThat(child.path("id").asText()).isEqualTo("c2");
             assertThat(child.path("cause").asText()).isEqualTo("MOVED");
             assertThat(child.path("from").asText()).isEqualTo(before.node().toString());
-            events.next("event", one -> one.path("text").asText().startsWith("ada: move: child c2 of carts has moved"));
+            events.next(
+                    "event", one -> one.path("text").asText().startsWith("ada: move: worker c2 of carts has moved"));
         }
     }
 
@@ -364,7 +365,7 @@ final class ConsoleIT {
             {"drain", "{\"node\":7}", "400", "node: is missing, or no text"},
             {"drain", "{\"node\":\"n9\"}", "404", "n9@localhost is not in the cluster"},
             {"restart", "{\"supervisor\":\"boxes\",\"child\":\"c\"}", "404", "it knows [carts]"},
-            {"restart", "{\"supervisor\":\"carts\",\"child\":\"c99\"}", "404", "carts has no child 'c99'"},
+            {"restart", "{\"supervisor\":\"carts\",\"child\":\"c99\"}", "404", "carts has no worker 'c99'"},
             {"stop", "{\"pid\":\"<x>\"}", "400", "pid '<x>'"},
             {"remove-voter", "{\"registry\":\"names\",\"node\":\"n9\"}", "404", "n9@localhost is no voter of names"},
         };
@@ -383,7 +384,7 @@ final class ConsoleIT {
                 .filter(child -> child.owner().equals(name(1)))
                 .count();
         assertThat(acts("drain?dry-run=true", "{\"node\":\"n2\"}").path("text").asText())
-                .isEqualTo(there + " children of n2@localhost move to 2 nodes");
+                .isEqualTo(there + " workers of n2@localhost move to 2 nodes");
 
         assertThat(acts("drain", "{\"node\":\"n2\"}").path("affected").asLong()).isEqualTo(there);
 
@@ -446,7 +447,7 @@ final class ConsoleIT {
             assertThat(events.next("event", one -> one.path("text").asText().endsWith("its node was lost"))
                             .path("text")
                             .asText())
-                    .isEqualTo("a child has moved from n3@localhost to n1@localhost: its node was lost");
+                    .isEqualTo("a worker has moved from n3@localhost to n1@localhost: its node was lost");
         }
         try (EventReader events = shop.live(0)) {
             awaitChildren(

@@ -69,7 +69,7 @@ final class ConsolePageIT {
 
             cluster.cause("kill?node=gamma@10.0.0.3");
 
-            browser.find("[data-node^=gamma].lost a", "children").click();
+            browser.find("[data-node^=gamma].lost a", "workers").click();
             assertThat(browser.find(".children .body", "Taken over: gamma was lost or stopped")
                             .getText())
                     .doesNotContain("Started on request");
@@ -80,7 +80,7 @@ final class ConsolePageIT {
     void tenThousandChildrenFilterAndScrollAtOnce() throws Exception {
         try (MockCluster cluster = MockCluster.start()) {
             browser.open(cluster.page(), "children");
-            browser.find(".found", "10,000 children");
+            browser.find(".found", "10,000 workers");
 
             // Until the browser has drawn the result, in milliseconds.
             String measure = """
@@ -105,7 +105,7 @@ final class ConsolePageIT {
             assertThat(IntStream.range(0, 5).mapToLong(i -> millis(filter, "donor-0" + i, "1,000 of")))
                     .as("to filter")
                     .anyMatch(millis -> millis <= 200);
-            millis(filter, "", "10,000 children");
+            millis(filter, "", "10,000 workers");
             assertThat(IntStream.range(1, 6).mapToLong(i -> millis(scroll, i / 10.0, "donor-0" + i + "00")))
                     .as("to scroll")
                     .anyMatch(millis -> millis <= 200);
@@ -158,10 +158,10 @@ final class ConsolePageIT {
     void theKeyboardIsEnough() throws Exception {
         try (MockCluster cluster = MockCluster.start("--children", "100")) {
             browser.open(cluster.page(), "children");
-            browser.find(".found", "100 children");
+            browser.find(".found", "100 workers");
             focused().sendKeys("/");
             focused().sendKeys("donor-0009");
-            browser.find(".found", "10 of 100 children");
+            browser.find(".found", "10 of 100 workers");
             while (!"grid".equals(focused().getAttribute("role"))) {
                 focused().sendKeys(Keys.TAB);
             }
@@ -181,7 +181,7 @@ final class ConsolePageIT {
         try (MockCluster cluster = MockCluster.start()) {
             browser.driver().manage().window().setSize(PHONE);
             browser.open(cluster.page(), "");
-            for (String view : List.of("Cluster", "Children", "Processes", "Names", "Voters", "Timeline")) {
+            for (String view : List.of("Cluster", "Workers", "Placement", "Processes", "Names", "Voters", "Timeline")) {
                 browser.find("nav a", view).click();
                 browser.find("nav [aria-current]", view);
                 browser.find("main .card, main .list .body .row", "");

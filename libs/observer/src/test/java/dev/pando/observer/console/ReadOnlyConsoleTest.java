@@ -90,10 +90,11 @@ final class ReadOnlyConsoleTest {
     }
 
     private static Request request(String path) {
+        String[] parts = path.split("\\?", 2);
         return new Request(
                 "GET",
-                "/api/" + path,
-                "",
+                "/api/" + parts[0],
+                parts.length > 1 ? parts[1] : "",
                 header -> Optional.of("localhost").filter(_ -> header.equals("Host")),
                 InetAddress.getLoopbackAddress(),
                 InputStream.nullInputStream());
@@ -110,6 +111,10 @@ final class ReadOnlyConsoleTest {
     }
 
     private String firstSnapshot(Role role) {
+        return firstSnapshot("live", role);
+    }
+
+    private String firstSnapshot(String path, Role role) {
         var body = new ByteArrayOutputStream() {
             @Override
             public void flush() throws EOFException {
@@ -117,7 +122,7 @@ final class ReadOnlyConsoleTest {
             }
         };
         assertThatExceptionOfType(EOFException.class)
-                .isThrownBy(() -> get("live", role).body().writeTo(body));
+                .isThrownBy(() -> get(path, role).body().writeTo(body));
         return body.toString(UTF_8);
     }
 
@@ -129,6 +134,23 @@ final class ReadOnlyConsoleTest {
         assertThat(body(get(path, Role.READ))).contains("sent", "hidden").doesNotContain(SECRET);
         assertThat(body(get(path, Role.OPERATE))).contains(SECRET);
         assertThat(body(console.answer(request(path)))).contains(SECRET);
+    }
+
+    @Test
+    void aWorkersLastCrashHasItsTextOnlyForOperators() throws IOException {
+        String path = NODE + "worker?supervisor=parcels&id=lost";
+        Poll.eventually(() -> assertThat(body(get(path, Role.OPERATE))).contains(SECRET));
+
+        assertThat(body(get(path, Role.READ))).contains("lastCrash", "hidden").doesNotContain(SECRET);
+        assertThat(body(get("workers", Role.READ))).contains("lost", "CRASHING").doesNotContain(SECRET);
+    }
+
+    @Test
+    void theEventStreamOmitsChildrenOnlyOnRequest() {
+        assertThat(firstSnapshot(Role.READ)).contains("event: children");
+        assertThat(firstSnapshot("live?children=false", Role.READ))
+                .contains("event: cluster")
+                .doesNotContain("event: children");
     }
 
     @Test

@@ -75,7 +75,7 @@ final class Shop implements AutoCloseable {
     }
 
     private Member start(int i, Path folder, Tokens<Role> tokens) {
-        Node node = Node.start("n" + (i + 1), Protocols.of(Cart.class));
+        Node node = Node.start("n" + (i + 1), Protocols.of(Cart.class, Basket.class));
         ClusterConfig config = ClusterConfig.of("shop")
                 .cookie(cookie)
                 .hosts(ports.subList(0, 3).stream()

@@ -1,0 +1,79 @@
+package dev.pando.observer.console;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.ExitReason;
+import dev.pando.core.NodeName;
+import dev.pando.core.RemoteName;
+import dev.pando.core.wire.Feature;
+import dev.pando.observer.http.PathHandler.Request;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The routes of [Api] that ask nodes about their workers.
+record WorkerRoutes(Cluster cluster) {
+
+    /// Includes the second of a sample.
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+    private static final String EARLIER_RELEASE = "releases before 0.7 do not report their workers";
+
+    WorkerList list(Request request) throws Problem {
+        String name = request.parameter("sort").orElse("symptom");
+        WorkerQuery.Sort sort = Stream.of(WorkerQuery.Sort.values())
+                .filter(one -> one.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        Problem.BAD_REQUEST, "sort: '" + name + "'; use symptom, rate, busy, mailbox or crashes"));
+        return list(new WorkerQuery(sort, request.parameter("search").orElse(""), Api.limit(request)));
+    }
+
+    WorkerList list(WorkerQuery query) {
+        Map<NodeName, WorkerList> lists = new TreeMap<>();
+        List<RemoteName> samplers = new ArrayList<>();
+        samplers.add(WorkerSampler.NAME.on(cluster.node().name()));
+        for (NodeName other : cluster.nodes()) {
+            if (reportsWorkers(other)) {
+                samplers.add(WorkerSampler.NAME.on(other));
+            } else {
+                lists.put(other, WorkerList.unavailable(other, EARLIER_RELEASE));
+            }
+        }
+        var answers = cluster.node().multiCall(samplers, new WorkerSampler.Rank(query), TIMEOUT);
+        answers.replies().forEach((from, list) -> lists.put(((RemoteName) from).node(), list));
+        answers.failures().forEach((from, reason) -> {
+            NodeName node = ((RemoteName) from).node();
+            lists.put(node, WorkerList.unavailable(node, describe(reason)));
+        });
+        return WorkerList.merge(query, lists.values());
+    }
+
+    private static String describe(ExitReason failure) {
+        return switch (failure) {
+            case ExitReason.NoProcess _ -> "no console runs there";
+            case ExitReason.Timeout _ -> "no answer within " + TIMEOUT.toSeconds() + " s";
+            default -> "no answer (" + Redaction.text(failure.describe()) + "); does a console run there?";
+        };
+    }
+
+    WorkerDetails details(NodeName owner, Request request) throws Problem {
+        String id = request.parameter("id").orElseThrow(() -> new Problem(Problem.BAD_REQUEST, "id: is missing"));
+        Optional<String> supervisor = request.parameter("supervisor");
+        if (!reportsWorkers(owner)) {
+            throw new Problem(Problem.UNAVAILABLE, owner + ": " + EARLIER_RELEASE);
+        }
+        return Api.ask(cluster.node(), owner, new Question.Worker(supervisor, id), TIMEOUT)
+                .orElseThrow(() -> new Problem(
+                        Problem.NOT_FOUND,
+                        owner + " shows no " + (supervisor.isPresent() ? "worker" : "singleton") + " '" + id
+                                + "'; it may have moved or ended"));
+    }
+
+    private boolean reportsWorkers(NodeName node) {
+        return node.equals(cluster.node().name()) || cluster.node().understands(node, Feature.WORKER_ACTIVITY);
+    }
+}
