@@ -248,6 +248,11 @@ public final class Rules {
                 && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor|cluster\\.topics)")) {
             return true;
         }
+        // Supervisors and the console observe workers through these results of the accessors.
+        if (internal.getName().matches("dev\\.pando\\.(core|horde)\\.internal\\.(ProcessProbe|CrashSummary)")
+                && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor|observer\\.console)")) {
+            return true;
+        }
         // All libraries retry, and limit their logs, in the same way.
         if (internal.getName().matches("dev\\.pando\\.core\\.internal\\.(LogLimiter|Pause)")) {
             return true;
