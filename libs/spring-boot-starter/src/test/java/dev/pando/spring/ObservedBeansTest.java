@@ -64,6 +64,7 @@ final class ObservedBeansTest {
             assertThat(get(tills, "/actuator/metrics/pando.health.problem")).contains("tills.types");
             assertThat(get(tills, "/actuator/metrics/pando.timers.late").contains("reminders"))
                     .isEqualTo(hasDatabase);
+            assertThat(get(tills, "/actuator/pando/api/workers")).contains("\"mailbox\":", "\"missing\":[]");
             try (EventClient console = EventClient.open(tills.request("/actuator/pando/api/live"))) {
                 console.awaitText("\"tills\"");
             }

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Collects the facts that a node reports about itself.
@@ -48,12 +49,15 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     private static final Duration QUORUM_TIMEOUT = Duration.ofMillis(500);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final int STATE_MAX = 4_000;
+    private static final Pattern NAMES_A_WORKER =
+            Pattern.compile(".*\\.(workers-down|workers-hung|starts-failed|states-lost|unsubscribed)");
 
     NodeHealth health(long crashesAfter, NodeName asker) {
         // No supervisor times the handlers of singletons.
         ObservedWorker.singletons(parts).forEach(ObservedWorker::busyFor);
         NodeName self = parts.node().name();
-        List<HealthProblem> problems = problems();
+        List<HealthProblem> problems =
+                problems().stream().map(problem -> withoutIds(problem, asker)).toList();
         Map<String, SupervisorMembers> members = members();
         return new NodeHealth(
                 report(crashes(crashesAfter, asker), problems, members),
@@ -72,7 +76,6 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     }
 
     private boolean isAcrossBorder(NodeName other) {
-
         Stream<String> scopes = parts.supervisors().stream()
                 .flatMap(supervisor -> supervisor.scope().stream())
                 .map(Scope::label);
@@ -81,15 +84,34 @@ record NodeFacts(Parts parts, HealthChecks checks) {
 
     /// Keeps the process's class, and the reason if that is only the class of an exception.
     private static Crash withoutIds(Crash crash) {
-        int id = crash.label().indexOf(" '");
         return new Crash(
                 crash.number(),
                 crash.time(),
                 crash.pid(),
-                id < 0 ? crash.label() : crash.label().substring(0, id),
+                kindOf(crash),
                 crash.reason().chars().allMatch(Character::isJavaIdentifierPart)
                         ? crash.reason()
                         : "see the console of " + crash.pid().node());
+    }
+
+    static String kindOf(Crash crash) {
+        int id = crash.label().indexOf(" '");
+        return id < 0 ? crash.label() : crash.label().substring(0, id);
+    }
+
+    /// The ids of scoped workers stay in their scope.
+    private HealthProblem withoutIds(HealthProblem problem, NodeName asker) {
+        boolean isWithheld = NAMES_A_WORKER.matcher(problem.check()).matches()
+                && parts.supervisor(problem.check().substring(0, problem.check().lastIndexOf('.')))
+                        .flatMap(DistributedSupervisor::scope)
+                        .filter(scope -> parts.differsIn(scope.label(), asker))
+                        .isPresent();
+        return isWithheld
+                ? new HealthProblem(
+                        problem.check(),
+                        problem.severity(),
+                        "see the console of " + parts.node().name())
+                : problem;
     }
 
     private NodeReport report(

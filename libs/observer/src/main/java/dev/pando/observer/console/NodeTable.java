@@ -1,6 +1,7 @@
 package dev.pando.observer.console;
 
 import dev.pando.cluster.NodeDown;
+import dev.pando.core.Crash;
 import dev.pando.core.NodeName;
 import dev.pando.observer.http.HealthProblem;
 import java.time.Duration;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// The current and recently departed nodes of a cluster. It has no processes and no clock; confined to one
 /// process.
 final class NodeTable {
+
+    /// If more processes have crashed since the last report, their events merge by class.
+    private static final int NAMED_CRASHES_MAX = 5;
 
     /// How long a node stays in the table after it is gone, unless it is expected.
     static final Duration GONE_RETENTION = Duration.ofMinutes(10);
@@ -97,18 +101,20 @@ final class NodeTable {
         }
         NodeReport report = health.report();
         List<Event> events = new ArrayList<>();
-        report.crashes().stream()
+        List<Crash> crashes = report.crashes().stream()
                 .filter(crash -> crash.number() > known.crashes)
-                .forEach(crash -> {
-                    known.crashes = crash.number();
-                    events.add(Event.of(
-                            crash.time(),
-                            node,
-                            Event.Kind.PROCESS_CRASHED,
-                            crash.label(),
-                            "a process has crashed: " + crash.reason(),
-                            1));
-                });
+                .toList();
+        boolean namesEach = crashes.stream().map(Crash::label).distinct().count() <= NAMED_CRASHES_MAX;
+        crashes.forEach(crash -> {
+            known.crashes = crash.number();
+            events.add(Event.of(
+                    crash.time(),
+                    node,
+                    Event.Kind.PROCESS_CRASHED,
+                    namesEach ? crash.label() : NodeFacts.kindOf(crash),
+                    "a process has crashed: " + crash.reason(),
+                    1));
+        });
         Optional<NodeHealth> before = Optional.ofNullable(known.health);
         before.ifPresent(earlier -> {
             events.addAll(refused(node, earlier.report(), report));

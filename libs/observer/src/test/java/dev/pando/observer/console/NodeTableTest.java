@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class NodeTableTest {
@@ -77,6 +78,19 @@ final class NodeTableTest {
                 .filter(node -> node.name().equals(B))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void crashesNameTheirWorkersUnlessManyCrashAtOnce() {
+        table.up(B, new TreeMap<>(), NOW);
+        List<Crash> crashes = IntStream.rangeClosed(1, 50)
+                .mapToObj(i -> new Crash(i, NOW, new Pid(B, 1, i), "Cart '" + i + "'", "IOException"))
+                .toList();
+
+        assertThat(told(report(crashes.subList(0, 2), 0), 1))
+                .extracting(Event::subject)
+                .contains("Cart '1'", "Cart '2'");
+        assertThat(told(report(crashes, 0), 2)).extracting(Event::subject).containsOnly("Cart");
     }
 
     @Test

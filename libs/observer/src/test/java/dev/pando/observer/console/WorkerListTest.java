@@ -30,9 +30,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The list of workers in virtual time. `n1` asks; `n2` is in another region.
+@Tag("slow")
 final class WorkerListTest {
 
     private static final Duration SETTLE_TIME = Duration.ofSeconds(12);
