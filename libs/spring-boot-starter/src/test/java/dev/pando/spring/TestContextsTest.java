@@ -19,6 +19,7 @@ import dev.pando.horde.Placement;
 import dev.pando.spring.internal.node.BeanTree;
 import dev.pando.spring.internal.node.NoDatabaseAutoConfiguration;
 import dev.pando.spring.internal.node.PandoNodeAutoConfiguration;
+import dev.pando.spring.internal.node.UnusedJdbcAutoConfiguration;
 import dev.pando.spring.test.AutoConfigurePando;
 import dev.pando.tills.Till;
 import dev.pando.tills.Tills;
@@ -34,14 +35,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.mockito.Answers;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.DynamicPropertyRegistrar;
+import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 import org.springframework.test.context.support.DynamicPropertyRegistrarBeanInitializer;
@@ -60,11 +69,14 @@ final class TestContextsTest {
                     PandoAutoConfiguration.class,
                     NoDatabaseAutoConfiguration.class,
                     PandoNodeAutoConfiguration.class,
+                    UnusedJdbcAutoConfiguration.class,
                     DataSourceAutoConfiguration.class))
             .withPropertyValues("pando.exit-on-failure=false", "pando.shards=2")
             .withPropertyValues("pando.packages=dev.pando.tills");
     private final ApplicationContextRunner application = withMigrations.withClassLoader(new FilteredClassLoader(
-            "org.springframework.boot.data", "org.springframework.boot.flyway", "org.springframework.boot.hibernate"));
+            "org.springframework.boot.data",
+            "org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration",
+            "org.springframework.boot.hibernate"));
     private final ApplicationContextRunner disabled = application.withPropertyValues("pando.enabled=false");
     private final ApplicationContextRunner slice = application.withConfiguration(AutoConfigurations.of(
             ClassUtils.resolveClassName("dev.pando.spring.test.InMemoryPandoAutoConfiguration", null)));
@@ -139,6 +151,66 @@ final class TestContextsTest {
                         DynamicPropertyRegistrar.class,
                         () -> properties -> properties.add("spring.datasource.url", () -> url))
                 .run(context -> assertThat(context).hasSingleBean(DataSource.class));
+    }
+
+    @MockitoBean(types = DataSource.class)
+    static final class MockedDataSource {}
+
+    @MockitoBean(types = DistributedSupervisor.class)
+    static final class MockedSupervisor {}
+
+    @Test
+    void aMockedDataSourceKeepsTheJdbcBeansAndAnotherMockNeedsNoUrl() {
+        for (ApplicationContextRunner one : withOptionalJdbc()) {
+            withMocksOf(MockedDataSource.class, one)
+                    .run(context -> assertThat(context).hasSingleBean(JdbcTemplate.class));
+            withMocksOf(MockedSupervisor.class, one)
+                    .run(context -> assertThat(context).doesNotHaveBean(JdbcTemplate.class));
+        }
+    }
+
+    @Test
+    void lazyInitializationKeepsTheJdbcBeans() {
+        for (ApplicationContextRunner one : withOptionalJdbc()) {
+            one.withPropertyValues("spring.main.lazy-initialization=true")
+                    .withBean(LazyInitializationBeanFactoryPostProcessor.class)
+                    .run(context -> assertThat(context).hasSingleBean(JdbcTemplate.class));
+        }
+    }
+
+    /// Follows the starter, as does each library whose package comes later in the alphabet.
+    @AutoConfiguration(after = NoDatabaseAutoConfiguration.class, before = DataSourceAutoConfiguration.class)
+    @AutoConfigureOrder(1)
+    static final class Library {
+        @Bean
+        JdbcConnectionDetails details() {
+            JdbcConnectionDetails details = mock(JdbcConnectionDetails.class, Answers.CALLS_REAL_METHODS);
+            when(details.getJdbcUrl()).thenReturn("jdbc:sqlite::memory:");
+            return details;
+        }
+    }
+
+    @Test
+    void theConnectionDetailsOfALibraryKeepTheJdbcBeans() {
+        for (ApplicationContextRunner one : withOptionalJdbc()) {
+            one.withConfiguration(AutoConfigurations.of(Library.class))
+                    .run(context -> assertThat(context).hasSingleBean(JdbcTemplate.class));
+        }
+    }
+
+    /// The customizer stands for any bean that would need a database outside a test.
+    private List<ApplicationContextRunner> withOptionalJdbc() {
+        AutoConfigurations jdbc = AutoConfigurations.of(JdbcTemplateAutoConfiguration.class);
+        return List.of(
+                disabled.withConfiguration(jdbc),
+                slice.withConfiguration(jdbc).withBean(PandoCustomizer.class, () -> _ -> {}));
+    }
+
+    private static ApplicationContextRunner withMocksOf(Class<?> test, ApplicationContextRunner runner) {
+        MergedContextConfiguration configuration =
+                BootstrapUtils.resolveTestContextBootstrapper(test).buildMergedContextConfiguration();
+        return runner.withInitializer(context ->
+                configuration.getContextCustomizers().forEach(one -> one.customizeContext(context, configuration)));
     }
 
     @Test

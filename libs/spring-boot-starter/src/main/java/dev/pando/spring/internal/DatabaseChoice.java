@@ -59,6 +59,7 @@ public record DatabaseChoice(ConfigurableListableBeanFactory beans, Environment 
                 && !expectsDataSource()
                 && JDBC_MODULES.stream().noneMatch(this::isPresent)
                 && !mayGetUrlLater()
+                && !mayNeedNoUrl()
                 && applicationBeans()
                         .filter(type -> type != Pando.class)
                         .flatMap(type -> injectedBy(type).stream())
@@ -68,6 +69,12 @@ public record DatabaseChoice(ConfigurableListableBeanFactory beans, Environment 
     private boolean mayGetUrlLater() {
         return isPresent(LATE_PROPERTIES)
                 && hasBean(ClassUtils.resolveClassName(LATE_PROPERTIES, loader.getClassLoader()));
+    }
+
+    /// Such a context may never create Spring Boot's `DataSource`, and still use the beans that are conditional on it.
+    private boolean mayNeedNoUrl() {
+        return environment.getProperty("spring.main.lazy-initialization", Boolean.class, false)
+                || BeanOverrides.mayReplace(beans, DataSource.class);
     }
 
     private boolean isPresent(String type) {

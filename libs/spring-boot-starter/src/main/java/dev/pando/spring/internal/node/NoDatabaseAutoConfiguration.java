@@ -7,6 +7,7 @@ import javax.sql.XADataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -15,17 +16,18 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/// Is a bean if Pando needs no database, and keeps Spring Boot from demanding one.
+/// Is a bean if Pando runs without a database, and keeps Spring Boot from demanding one.
 ///
 /// The starter brings HikariCP, so Spring Boot defines a `DataSource` that fails for want of a URL. An exclusion of
 /// that auto-configuration would be decided before the application's beans are known. But it backs off for an
 /// `XADataSource`, which switches nothing else on. So such a definition exists while conditions are evaluated, and
 /// is removed before any bean is created.
 @AutoConfiguration(before = DataSourceAutoConfiguration.class)
+@ConditionalOnBooleanProperty(name = "pando.enabled", matchIfMissing = true)
 @Conditional(NoDatabaseAutoConfiguration.WithoutDatabase.class)
 public final class NoDatabaseAutoConfiguration {
 
-    private static final String PLACEHOLDER = "pandoDataSourcePlaceholder";
+    static final String PLACEHOLDER = "pandoDataSourcePlaceholder";
 
     @Bean(PLACEHOLDER)
     @Conditional(WithoutDataSource.class)
@@ -43,7 +45,7 @@ public final class NoDatabaseAutoConfiguration {
         };
     }
 
-    private static DatabaseChoice choice(ConditionContext context) {
+    static DatabaseChoice choice(ConditionContext context) {
         return new DatabaseChoice(
                 requireNonNull(context.getBeanFactory()), context.getEnvironment(), context.getResourceLoader());
     }
@@ -57,11 +59,7 @@ public final class NoDatabaseAutoConfiguration {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            DatabaseChoice choice = choice(context);
-            if (!context.getEnvironment().getProperty("pando.enabled", "true").equalsIgnoreCase("true")) {
-                return choice.isJdbcUnused();
-            }
-            return choice.isWithoutDatabase() || (SliceSupervision.isSlice(choice.beans()) && choice.isJdbcUnused());
+            return choice(context).isWithoutDatabase();
         }
     }
 
