@@ -122,12 +122,7 @@ record NestedMigration(Root former, Version reader, Manifest build) {
     }
 
     private Change change(Version writer, Root written, String part) {
-        TypeRef whole = written.type().root();
-        String name = Wording.type(whole);
-        String copy = whole instanceof TypeRef.Named
-                ? "a copy of the former " + name + " with `@WireName(\""
-                        + whole.labels().getFirst() + "\")`"
-                : "the whole former " + name;
+        String name = Wording.type(written.type().root());
         return new Change(
                 written.scope(writer.section()),
                 Change.Effect.REDEFINES,
@@ -136,10 +131,31 @@ record NestedMigration(Root former, Version reader, Manifest build) {
                         + written.role().name().toLowerCase(Locale.ROOT) + " " + name
                         + ", because it converts only whole "
                         + (former.role() == Change.Role.STATE ? "states" : "messages, jobs and answers"),
-                "Add " + Wording.migration(written.role()) + " from " + copy
-                        + (whole.labels().contains(part) ? "" : ", which holds the former " + Wording.type(part))
-                        + (isUnchanged() ? ". Give each field that it changes a new name in today's record" : "")
+                remedy(written, part)
                         + (canRun() ? "" : ". Delete the migration that cannot run, unless another database needs it"));
+    }
+
+    private String remedy(Root written, String part) {
+        TypeRef whole = written.type().root();
+        String name = Wording.type(whole);
+        if (!canBeFormerType(whole)) {
+            return "No migration can take " + name + ". Keep the former fields of " + Wording.type(part)
+                    + ", add an `Optional` field for each converted value, and convert in your code while it is empty";
+        }
+        String copy = whole instanceof TypeRef.Named
+                ? "a copy of the former " + name + " with `@WireName(\""
+                        + whole.labels().getFirst() + "\")`"
+                : "the whole former " + name;
+        return "Add " + Wording.migration(written.role()) + " from " + copy
+                + (whole.labels().contains(part) ? "" : ", which holds the former " + Wording.type(part))
+                + (isUnchanged() ? ". Give each field that it changes a new name in today's record" : "");
+    }
+
+    /// `StateMigration` takes a class, or a list, set or map of classes.
+    private static boolean canBeFormerType(TypeRef type) {
+        return !(type instanceof TypeRef.Container container)
+                || (type.optional().isEmpty()
+                        && container.arguments().stream().noneMatch(TypeRef.Container.class::isInstance));
     }
 
     /// The declared types in a value at any depth, and its own.

@@ -85,6 +85,37 @@ final class NestedMigrationTest {
                 .isEmpty();
     }
 
+    /// The types do not show whether the migration also scales the number, such as from euros to cents.
+    @ParameterizedTest
+    @CsvSource({"long, 1", "Optional<int>, 0", "Optional<long>, 1"})
+    void aMigratedStateInAMessageMayMakeAFieldOptionalButNotWidenIt(String type, int refused) {
+        String types = "state [Money];" + REQUEST + DUE;
+        String former = CENTS.replace("long", "int");
+        String migrated = types + CENTS.replace("long", type) + "field paid boolean; state-migration [Money];" + former;
+
+        assertThat(refusals(types + former, migrated)).hasSize(refused);
+        assertThat(refusals(types + former, migrated + OF_WHOLE.replace(CENTS, former)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Optional<[Money]>, Keep the former fields of Money",
+        "List<List<[Money]>>, Keep the former fields of Money",
+        "List<[Money]>, from the whole former List<Money>"
+    })
+    void theAdviceNamesOnlyAMigrationThatCanBeDeclared(String state, String advice) {
+        String types = "state " + state + ";";
+
+        assertThat(refusals(types + CENTS, types + EUROS + "state-migration [Money];" + CENTS))
+                .singleElement()
+                .extracting(Change::remedy)
+                .asString()
+                .contains(advice);
+        assertThat(refusals(types + CENTS, types + CENTS + "field euros Optional<BigDecimal>;"))
+                .isEmpty();
+    }
+
     @Test
     void aMigrationMayWrapItsFormerType() {
         String wrapped = "state [Due];" + DUE + CENTS + "state-migration [Money];" + CENTS;
