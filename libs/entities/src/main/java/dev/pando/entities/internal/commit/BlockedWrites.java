@@ -129,16 +129,23 @@ final class BlockedWrites {
                 lane -> !busyLanes.get(lane) && restEndsByLane.getOrDefault(lane, nowNanos) - nowNanos <= 0;
         Predicate<QueueId> needsConnections =
                 id -> !id.shares() && throttleEndsByKind.getOrDefault(id.kind(), nowNanos) - nowNanos <= 0;
-        // Running code also borrows from the application's pool, except for its one reserved connection.
-        int running = (int) busyLanes.get(0, OLDEST_LANE).stream()
-                .filter(lane -> Stage.LANES.get(lane) == Stage.ALONE)
-                .count();
-        int lanes = Math.max(connections, COMMON_LANES) - Math.max(0, running - 1);
+        int lanes = hasSpareConnection(busyLanes, connections) ? lanes(busyLanes, connections) : 1;
         return findLane(COMMON_LANES, lanes, isFree)
                 .flatMap(lane -> takePromising(lane, needsConnections, nowNanos))
                 .or(() -> findLane(1, Math.min(COMMON_LANES, lanes), isFree)
                         .flatMap(lane -> takePromising(lane, _ -> true, nowNanos)))
                 .or(() -> findLane(0, 1, isFree).flatMap(this::takeOldest));
+    }
+
+    /// Whether a further turn or further code leaves the application its half of the pool. The turns of the
+    /// oldest write always have a connection.
+    static boolean hasSpareConnection(BitSet busyLanes, int connections) {
+        return 1 + busyLanes.stream().filter(lane -> lane > OLDEST_LANE).count() < lanes(busyLanes, connections);
+    }
+
+    /// Running code borrows from the same connections as the turns, except for its one reserved connection.
+    private static int lanes(BitSet busyLanes, int connections) {
+        return Math.max(connections, COMMON_LANES) - Math.max(0, Stage.ALONE.countIn(busyLanes) - 1);
     }
 
     private static Optional<Integer> findLane(int from, int until, IntPredicate isFree) {

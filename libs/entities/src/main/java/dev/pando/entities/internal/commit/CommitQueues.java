@@ -118,8 +118,17 @@ final class CommitQueues {
         return stage == Stage.RETRY && !blocked.isEmpty() ? Optional.of(blocked.takeRetry(lane)) : Optional.empty();
     }
 
-    /// As [#poll], for any free lane of [Stage#LOCK_WAIT].
-    Optional<Batch> pollLockWait(BitSet busyLanes, Supplier<LockWaitLimit> limit, long nowNanos) {
+    /// As [#poll], for the next transaction that may borrow from the application's pool for long: one of
+    /// [Stage#ALONE], or else a turn. In the other order, turns would take each connection that code gives back.
+    Optional<Batch> pollLongRunning(BitSet busyLanes, Supplier<LockWaitLimit> limit, long nowNanos) {
+        int lane = busyLanes.nextClearBit(Stage.LANES.indexOf(Stage.ALONE));
+        if (size(Stage.ALONE) > 0
+                && lane <= Stage.LANES.lastIndexOf(Stage.ALONE)
+                && (Stage.ALONE.countIn(busyLanes) == 0
+                        || BlockedWrites.hasSpareConnection(
+                                busyLanes, limit.get().connections()))) {
+            return Optional.of(take(lane));
+        }
         return blocked.isEmpty()
                 ? Optional.empty()
                 : blocked.takeLockWait(busyLanes, limit.get().connections(), nowNanos);

@@ -158,9 +158,11 @@ public record Committer(GroupDatabase database, Claimant claimant)
                 apply(renewed.renewal(), renewed.startNanos());
                 renewed = null;
             }
-            startLockWaits();
+            startLongRunning();
             for (int lane = 0; lane < Stage.LANES.size(); lane++) {
-                startIfFree(lane);
+                if (Stage.LANES.get(lane) != Stage.ALONE) {
+                    startIfFree(lane);
+                }
             }
             flushing = false;
         }
@@ -177,15 +179,15 @@ public record Committer(GroupDatabase database, Claimant claimant)
             }
         }
 
-        private void startLockWaits() {
-            Optional<Batch> turn;
+        private void startLongRunning() {
+            Optional<Batch> next;
             do {
-                turn = queues.pollLockWait(
+                next = queues.pollLongRunning(
                         busyLanes,
                         database.store()::lockWaitLimit,
                         database.environment().nanos());
-                turn.ifPresent(this::start);
-            } while (turn.isPresent());
+                next.ifPresent(this::start);
+            } while (next.isPresent());
         }
 
         private void startIfFree(int lane) {

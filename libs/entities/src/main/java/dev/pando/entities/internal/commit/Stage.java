@@ -1,6 +1,7 @@
 package dev.pando.entities.internal.commit;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,6 +50,13 @@ enum Stage {
             taken.add(next);
         }
         return taken;
+    }
+
+    /// How many of its [#LANES] are among the given ones.
+    int countIn(BitSet lanes) {
+        return (int) lanes.stream()
+                .filter(lane -> lane < LANES.size() && LANES.get(lane) == this)
+                .count();
     }
 
     boolean runsApplicationSql() {

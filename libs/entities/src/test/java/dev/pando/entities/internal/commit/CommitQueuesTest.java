@@ -127,11 +127,28 @@ final class CommitQueuesTest {
     }
 
     @Test
-    void runningCodeAndWaitsShareTheirHalfOfThePool() {
+    void codeKeepsItsConnectionsFromLockWaits() {
         Collections.nCopies(9, "Order").forEach(this::addBlockedAlone);
-        busyLanes.set(0, Stage.LANES.size());
+        Collections.nCopies(9, "Report").forEach(this::addCode);
 
-        assertThat(takeTurns(3)).hasSize(1);
+        List<Batch> running = takeTurns(3);
+        assertThat(running).map(Batch::stage).containsExactly(Stage.ALONE, Stage.ALONE, Stage.ALONE, Stage.LOCK_WAIT);
+
+        busyLanes.clear(running.getFirst().lane());
+        assertThat(takeTurns(3)).map(Batch::stage).containsExactly(Stage.ALONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 10})
+    void furtherCodeRunsOnlyOnTheConnectionThatALockWaitGivesBack(int connections) {
+        Collections.nCopies(20, "Order").forEach(this::addBlockedAlone);
+        List<Batch> turns = takeTurns(connections);
+        Collections.nCopies(9, "Report").forEach(this::addCode);
+
+        assertThat(takeTurns(connections)).map(Batch::stage).containsExactly(Stage.ALONE);
+
+        busyLanes.clear(turns.getFirst().lane());
+        assertThat(takeTurns(connections)).map(Batch::stage).containsExactly(Stage.ALONE);
     }
 
     @Test
@@ -181,8 +198,12 @@ final class CommitQueuesTest {
         assertThat(leaders).containsAll(old).filteredOn(recent::equals).hasSameSizeAs(old);
     }
 
-    private void addBlockedAlone(String kind) {
+    private void addCode(String kind) {
         add(kind, (Write.Code) _ -> {});
+    }
+
+    private void addBlockedAlone(String kind) {
+        addCode(kind);
         meetLock(take(Stage.ALONE));
     }
 
@@ -208,14 +229,15 @@ final class CommitQueuesTest {
     private Batch takeOldest() {
         var others = new BitSet();
         others.set(Stage.LANES.size() + 1, Stage.LANES.size() + LockWaitLimit.DEFAULT.connections());
-        return queues.pollLockWait(others, () -> LockWaitLimit.DEFAULT, nanos).orElseThrow();
+        return queues.pollLongRunning(others, () -> LockWaitLimit.DEFAULT, nanos)
+                .orElseThrow();
     }
 
     private List<Batch> takeTurns(int connections) {
         var limit = new LockWaitLimit(connections, OptionalInt.empty());
         List<Batch> turns = new ArrayList<>();
         while (true) {
-            Optional<Batch> turn = queues.pollLockWait(busyLanes, () -> limit, nanos);
+            Optional<Batch> turn = queues.pollLongRunning(busyLanes, () -> limit, nanos);
             if (turn.isEmpty()) {
                 return turns;
             }
