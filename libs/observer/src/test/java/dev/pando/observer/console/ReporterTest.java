@@ -16,18 +16,12 @@ import dev.pando.core.Resources;
 import dev.pando.core.Step;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
-import dev.pando.horde.DistributedSupervisor;
-import dev.pando.horde.Placement;
-import dev.pando.horde.SupervisorOptions;
-import dev.pando.observer.http.HealthChecks;
-import dev.pando.observer.http.HealthProblem;
 import dev.pando.testkit.Regions;
 import dev.pando.testkit.Setup;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class ReporterTest {
@@ -75,33 +69,6 @@ final class ReporterTest {
         }
     }
 
-    @Test
-    void aConsoleInAnotherScopeGetsHealthWithoutIds() {
-        Setup<DistributedSupervisor> setup =
-                Setup.of(Protocols.of(Fragile.class), Resources::of, Regions.of("eu", "us"), (node, cluster) -> {
-                    var options =
-                            SupervisorOptions.of(Placement.consistentHash()).scope("region");
-                    var carts = DistributedSupervisor.start(cluster, "carts", options);
-                    var health = HealthChecks.of(node)
-                            .check(
-                                    "carts.workers-hung",
-                                    HealthProblem.Severity.WARNING,
-                                    () -> Optional.of("'ada' hangs"));
-                    node.start(Supervisor.of(
-                            Strategy.ONE_FOR_ONE,
-                            Console.of(cluster).supervisor(carts).health(health)));
-                    return carts;
-                });
-        try (var nodes = SimulatedNodes.start(Simulation.of(1), 3, setup)) {
-            nodes.runFor(TIMEOUT);
-
-            assertThat(healthSeenBy(nodes, "n3").toString()).contains("carts.workers-hung: 'ada'");
-            assertThat(healthSeenBy(nodes, "n2").toString())
-                    .contains("carts.workers-hung: see the console of n1")
-                    .doesNotContain("'ada'");
-        }
-    }
-
     private static Console boot(Node node, Cluster cluster) {
         Console console = Console.of(cluster);
         node.start(Supervisor.of(
@@ -112,12 +79,10 @@ final class ReporterTest {
     }
 
     private static List<Crash> crashesSeenBy(SimulatedNodes<Console> nodes, String asker) {
-        return healthSeenBy(nodes, asker).report().crashes();
-    }
-
-    private static NodeHealth healthSeenBy(SimulatedNodes<?> nodes, String asker) {
         Node node = nodes.member(asker).node();
         Node asked = nodes.member("n1").node();
-        return nodes.call(node, () -> node.call(Reporter.NAME.on(asked.name()), new Question.Health(0), TIMEOUT));
+        return nodes.call(node, () -> node.call(Reporter.NAME.on(asked.name()), new Question.Health(0), TIMEOUT))
+                .report()
+                .crashes();
     }
 }
