@@ -239,8 +239,11 @@ final class BlockedWrites {
         // The wait counts towards a write's time. Behind too many others, each would get its lock too late.
         boolean ranOutOfTime = !turn.isWaiting() && nowNanos - startNanos >= LOCK_WAIT_TIMEOUT.toNanos();
         Submission leader = batch.submissions().getFirst();
-        leader.hasLostTurn = true;
-        leader.lostTo = ranOutOfTime ? List.of() : turn.lastHolders();
+        // A write that has only queued behind a stuck one may never need the stuck lock.
+        if (leader.shares || !turn.wasIndirect() || !isRecent(leader, nowNanos)) {
+            leader.hasLostTurn = true;
+            leader.lostTo = ranOutOfTime ? List.of() : turn.lastHolders();
+        }
         leader.starvingSinceNanos = nowNanos;
         lostTurnsByKind.put(leader.kind(), nowNanos);
         if (ranOutOfTime || turn.gaveWay() == LockTurn.GaveWay.TO_OTHER_SESSIONS) {

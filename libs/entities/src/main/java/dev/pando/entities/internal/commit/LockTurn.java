@@ -41,6 +41,7 @@ final class LockTurn implements LockWaitPolicy {
     private long sinceNanos;
     private boolean isRecalled;
     private List<String> lastHolders = List.of();
+    private boolean isIndirect;
     private GaveWay gaveWay = GaveWay.TO_NOBODY;
 
     /// @param isOldest whether it has the one connection that also waits for stuck locks
@@ -62,6 +63,7 @@ final class LockTurn implements LockWaitPolicy {
             return false;
         }
         lastHolders = wait.get().holders();
+        isIndirect = !lastHolders.isEmpty() && !wait.get().isDirect();
         gaveWay = judge(wait.get(), known.observe(kind, wait.get(), nanos), Duration.ofNanos(nanos - sinceNanos));
         return gaveWay != GaveWay.TO_NOBODY;
     }
@@ -96,6 +98,11 @@ final class LockTurn implements LockWaitPolicy {
     /// Whether its last check has found it waiting for a lock.
     synchronized boolean isWaiting() {
         return holders.isPresent();
+    }
+
+    /// Whether it has last waited behind a transaction that waited for another lock.
+    synchronized boolean wasIndirect() {
+        return isIndirect;
     }
 
     synchronized GaveWay gaveWay() {

@@ -97,6 +97,19 @@ final class CommitQueuesTest {
     }
 
     @Test
+    void codeThatHasOnlyQueuedBehindAStuckWriteIsNotStuck() {
+        Collections.nCopies(2, "Order").forEach(this::addBlockedAlone);
+        var indirect = Optional.of(new LockWait("a row", List.of("a"), false, false, List.of("a")));
+        for (Batch turn : takeTurns(10)) {
+            assertThat(turn.turn().orElseThrow().givesUp(indirect, nanos)).isFalse();
+            busyLanes.clear(turn.lane());
+            meetLock(turn);
+        }
+
+        assertThat(takeTurns(10)).hasSize(2);
+    }
+
+    @Test
     void aLargePoolGivesNoFurtherTurnsToAKindThatBlocksOtherSessions() {
         addBlockedAlone("Order");
         assertThat(loseTurn(takeTurns(40).getFirst(), "a", true)).isEqualTo(400);
