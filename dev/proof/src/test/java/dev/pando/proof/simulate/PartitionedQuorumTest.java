@@ -3,6 +3,7 @@ package dev.pando.proof.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.horde.Child;
+import dev.pando.horde.ChildState;
 import dev.pando.testkit.Simulation;
 import dev.pando.tools.TestEffort;
 import java.time.Duration;
@@ -138,6 +139,53 @@ class PartitionedQuorumTest {
             }
 
             healAndLook(stage);
+        });
+    }
+
+    @Test
+    void aFailoverThatLosesItsQuorumStillNeedsTheVoters() {
+        interruptFailover(stage -> {
+            stage.heal();
+            stage.cut(List.of("n2"));
+            stage.watch(DETECTION_TIME);
+            assertThat(stage.runningOn(List.of("n3"))).isPositive();
+
+            stage.heal();
+            stage.nodes.cutOneWay(List.of("n2"), List.of("n3"));
+            stage.nodes.cutOneWay(List.of("n3"), List.of("n2"));
+            stage.watch(DETECTION_TIME);
+            healAndLook(stage);
+        });
+    }
+
+    @Test
+    void aFailoverThatLosesItsQuorumCompletesWithTheNextOne() {
+        interruptFailover(stage -> {
+            stage.watch(DETECTION_TIME);
+            stage.heal();
+            stage.cut(List.of("n3"));
+            stage.watch(LONG);
+            assertThat(stage.runningOn(List.of("n1", "n2"))).isEqualTo(IDS.size());
+        });
+    }
+
+    /// Partitions n2 just as it claims a child of the partitioned n3. The only voter is n1.
+    private static void interruptFailover(Consumer<SimulatedQuorum.Stage> test) {
+        each(3, 1, stage -> {
+            stage.cut(List.of("n3"));
+            var claimant = stage.nodes.member("n2");
+            assertThat(stage.nodes
+                            .simulation()
+                            .until(
+                                    () -> claimant.app().children().stream()
+                                            .anyMatch(child -> child.state() == ChildState.PENDING
+                                                    && child.owner()
+                                                            .equals(claimant.node()
+                                                                    .name())),
+                                    LONG))
+                    .isTrue();
+            stage.cut(List.of("n2"));
+            test.accept(stage);
         });
     }
 

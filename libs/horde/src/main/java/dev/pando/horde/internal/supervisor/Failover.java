@@ -115,6 +115,24 @@ final class Failover {
         }
     }
 
+    /// Asks the voters anew if the loss of the quorum has interrupted a take-over. The former owner may run the
+    /// child again by now.
+    ///
+    /// @return whether that was the case
+    boolean resumeUnconfirmed(Entry suspended) {
+        Optional<PendingTakeOvers.TakeOver> interrupted =
+                takeOvers.flatMap(open -> open.get(suspended.key())).filter(this::isInterrupted);
+        interrupted.ifPresent(one -> takeOver(one.orphan()));
+        return interrupted.isPresent();
+    }
+
+    private boolean isInterrupted(PendingTakeOvers.TakeOver takeOver) {
+        return records.mine(takeOver.claimed().key())
+                .filter(entry -> entry.state() == ChildState.SUSPENDED
+                        && entry.claim().equals(takeOver.claimed().claim()))
+                .isPresent();
+    }
+
     private void start(Entry orphan) {
         if (records.get(orphan.key()).orElseThrow().isHandoff() && !orphan.crashed() && peers.wasDraining(orphan)) {
             String why = orphan.claim().owner() + " has stopped before it could hand the state over; see its log";
@@ -221,7 +239,7 @@ final class Failover {
 
     private void startIfApproved(Payload key) {
         PendingTakeOvers open = takeOvers.orElseThrow();
-        open.get(key).ifPresent(takeOver -> {
+        open.get(key).filter(takeOver -> !isInterrupted(takeOver)).ifPresent(takeOver -> {
             boolean isClaimed = records.mine(key)
                     .filter(entry -> entry.version() == takeOver.claimed().version())
                     .isPresent();
@@ -238,7 +256,9 @@ final class Failover {
     void askAgain() {
         takeOvers.ifPresent(one -> {
             one.keys().forEach(this::startIfApproved);
-            one.askAgain();
+            if (hasQuorum()) {
+                one.askAgain();
+            }
         });
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// Take-overs that wait until a majority of the voters knows of them. A state machine that sends nothing itself.
 ///
@@ -86,6 +87,11 @@ final class PendingTakeOvers {
 
     Optional<TakeOver> get(Payload key) {
         return Optional.ofNullable(open.get(key));
+    }
+
+    /// The voters must keep watching these owners, or they could never confirm the take-overs.
+    Stream<Owner> formerOwners() {
+        return open.values().stream().map(takeOver -> Owner.of(takeOver.orphan()));
     }
 
     List<Payload> keys() {

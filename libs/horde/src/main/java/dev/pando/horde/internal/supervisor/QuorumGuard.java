@@ -57,6 +57,7 @@ final class QuorumGuard implements Guard {
     private final Node node;
     private final Peers peers;
     private final Replica replica;
+    private final PendingTakeOvers takeOvers;
     private final QuorumDetector detector;
     private final FailureReports reports;
     /// For each node whose supervisor process is known to have ended, a token that marks its last claim. The
@@ -81,12 +82,13 @@ final class QuorumGuard implements Guard {
     private long awakeNanos;
     private long sleptNanos;
 
-    QuorumGuard(Quorum quorum, Cluster cluster, Peers peers, Replica replica) {
+    QuorumGuard(Quorum quorum, Cluster cluster, Peers peers, Replica replica, PendingTakeOvers takeOvers) {
         this.quorum = quorum;
         this.cluster = cluster;
         this.node = cluster.node();
         this.peers = peers;
         this.replica = replica;
+        this.takeOvers = takeOvers;
         this.detector = new QuorumDetector(quorum, node.name());
         this.reports = new FailureReports(quorum, node.name(), this::margin);
         this.awakeNanos = now();
@@ -219,6 +221,7 @@ final class QuorumGuard implements Guard {
                         && !lostNanos.containsKey(met.peer().node()));
         Set<Owner> orphaned = new LinkedHashSet<>();
         replica.orphans().forEach(orphan -> orphaned.add(Owner.of(orphan)));
+        takeOvers.formerOwners().forEach(orphaned::add);
         FailureReports.Report report = reports.look(now, orphaned, peers::has).with(List.copyOf(brief.values()));
         if (!report.equals(reported)) {
             reported = report;

@@ -101,7 +101,7 @@ final class SupervisorState implements Moves.Context {
     private final StartRouter router;
     private final GracefulShutdown shutdown;
     private final Arrivals arrivals;
-    private final Slices resumptions;
+    private final QuorumChanges quorumChanges;
     private final PeerUpdates updates;
 
     SupervisorState(
@@ -134,7 +134,11 @@ final class SupervisorState implements Moves.Context {
 
         this.arrivals = new Arrivals(cluster, server, peers, directory, gateways.scope());
         this.otherScopes = new OtherScopes(node, server, supervisor, quorum, peers, gateways);
-        this.guard = quorum.isPresent() ? new QuorumGuard(quorum.get(), cluster, peers, replica) : Guard.NONE;
+        Optional<PendingTakeOvers> takeOvers =
+                quorum.map(needed -> new PendingTakeOvers(node.name(), needed, this::askToConfirm));
+        this.guard = quorum.isPresent()
+                ? new QuorumGuard(quorum.get(), cluster, peers, replica, takeOvers.orElseThrow())
+                : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
         this.eventLog = new GroupedLog(
                 log, node, node.host().clock(), "child", "children", "of supervisor '" + supervisor + "'");
@@ -171,19 +175,11 @@ final class SupervisorState implements Moves.Context {
                 lostStates,
                 eventLog);
         this.suspendedStates = new SuspendedStates(node, replica, records, children);
-        this.resumptions = new Slices(node.host().clock(), this::resume, () -> {});
         this.fenced = new FencedChildren(records, children);
-        this.failover = new Failover(
-                node,
-                records,
-                replica,
-                peers,
-                placer,
-                specs,
-                children,
-                guard,
-                otherScopes,
-                quorum.map(needed -> new PendingTakeOvers(node.name(), needed, this::askToConfirm)));
+        this.failover =
+                new Failover(node, records, replica, peers, placer, specs, children, guard, otherScopes, takeOvers);
+        this.quorumChanges =
+                new QuorumChanges(node, supervisor, records, children, suspendedStates, moves, pending, failover);
         this.router = new StartRouter(node.name(), records, peers, placer, specs, pending, children, failover);
         this.updates = new PeerUpdates(
                 node,
@@ -764,50 +760,7 @@ final class SupervisorState implements Moves.Context {
         replica.forgetTombstones(expired, HybridClock.stamp(now.minus(PASSIVATED_RETENTION)));
     }
 
-    // ---- with a quorum only
-
     private void checkQuorum() {
-        guard.check(this::suspendAll, this::resumeAll);
-    }
-
-    /// Stops all children here. Their records stay, and this node starts them again unless another
-    /// one has taken them over by then.
-    private void suspendAll(QuorumGuard one) {
-        List<Entry> mine = records.mine();
-        log.warn(
-                "{} sees {}. Until it sees a majority it runs no children of supervisor '{}'{}",
-                node,
-                one,
-                directory.supervisor(),
-                mine.isEmpty() ? "" : ", and stops the " + mine.size() + " that it has");
-        if (resumptions.isEmpty()) {
-            // Otherwise some states date from the previous loss.
-            suspendedStates.quorumLost();
-        }
-        // In two passes, because the end of one move begins the next.
-        mine.forEach(entry -> children.suspend(entry, one, suspendedStates));
-        mine.forEach(entry -> moves.drop(entry.key()));
-        pending.ids().forEach(id -> pending.refuse(id, one.noQuorum()));
-    }
-
-    private void resumeAll(QuorumGuard one) {
-        List<Entry> suspended = records.mine().stream()
-                .filter(entry -> entry.state() == ChildState.SUSPENDED)
-                .toList();
-        log.info(
-                "{} sees {}, a majority, and can run children of supervisor '{}'{}",
-                node,
-                one,
-                directory.supervisor(),
-                suspended.isEmpty() ? "" : ". It restarts the " + suspended.size() + " that it had stopped");
-        suspended.forEach(entry -> resumptions.add(entry.key()));
-        resumptions.run();
-    }
-
-    private void resume(Payload key) {
-        records.mine(key)
-                .filter(entry ->
-                        entry.state() == ChildState.SUSPENDED && guard.refusal().isEmpty())
-                .ifPresent(suspendedStates::resume);
+        guard.check(quorumChanges::suspendAll, quorumChanges::resumeAll);
     }
 }

@@ -61,6 +61,7 @@
 /// Quorum:
 /// - [Guard], [QuorumGuard]: whether this node may run children, and take others over
 /// - [QuorumDetector], [FailureReports]: which voters this node sees, and which owners the voters cannot reach
+/// - [QuorumChanges]: suspends and resumes the children of this node
 /// - [SuspendedStates]: keeps the states of children while there is no quorum
 /// - [PendingTakeOvers]: take-overs that wait for a majority of the voters
 @NullMarked
