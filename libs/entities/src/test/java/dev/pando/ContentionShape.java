@@ -65,7 +65,9 @@ enum ContentionShape {
     SLOWEST_HOLDERS_IN_CODE(
             1,
             24,
-            List.of(busy(1, 3000, take("0"))),
+
+            // Without a rest, the holder overtakes waiters at random, and either side may lose five times in a row.
+            List.of(new Rival(1, take("0"), 3000, "", 100)),
             contenders(2, take("0")).inCode(),
             bystanders(5, take("#")).inCode()),
     BUSY_ROW_BESIDE_LOCKED_ROW_IN_CODE(

@@ -68,7 +68,8 @@ final class StuckOrdersIT {
             browser.find("[aria-label=Singletons] tr", "importer");
             assertThat(browser.all("nav a"))
                     .map(WebElement::getText)
-                    .containsExactly("Application", "Entities", "Cluster", "Workers", "Shards", "Processes", "Timeline");
+                    .containsExactly(
+                            "Application", "Entities", "Cluster", "Workers", "Shards", "Processes", "Timeline");
             act("Pause", "no node starts a job");
             browser.find("[aria-label=Jobs] tr", "paused");
             checkLayout("application");
