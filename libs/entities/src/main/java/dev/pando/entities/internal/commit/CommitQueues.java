@@ -85,8 +85,12 @@ final class CommitQueues {
                     && submission.hasOnlyPlainStatements()
                     && submission.statements() <= Stage.SHARED.statementsMax
                     && submission.operation.bytes() <= Stage.SHARED.bytesMax;
-            add(submission.shares ? Stage.SHARED : Stage.ALONE, submission);
+            addFirstAttempt(submission);
         }
+    }
+
+    private void addFirstAttempt(Submission write) {
+        add(write.shares ? Stage.SHARED : Stage.ALONE, write);
     }
 
     private void add(Stage stage, Submission submission) {
@@ -177,9 +181,10 @@ final class CommitQueues {
         boolean slow = failedAs(WriteFailed.Reason.TIMED_OUT, result);
         boolean refused = result instanceof Result.Fenced || failedAs(WriteFailed.Reason.REFUSED, result);
         if (batch.stage() == Stage.LOCK_WAIT && failedAs(WriteFailed.Reason.UNAVAILABLE, result)) {
-            // Probably the pool has no connection to spare. A short attempt notices an outage.
+            // Probably the pool has no connection to spare, and the other lanes would pass these writes around for
+            // ever. A first attempt runs on the reserve, and also notices an outage.
             blocked.rest(batch.lane(), nowNanos);
-            all.forEach(write -> blocked.add(write, nowNanos));
+            all.forEach(this::addFirstAttempt);
             return true;
         }
         if (batch.stage() == Stage.LOCK_WAIT && (contended || slow)) {

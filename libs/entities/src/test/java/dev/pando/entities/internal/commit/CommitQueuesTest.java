@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CommitQueuesTest {
@@ -137,6 +138,22 @@ final class CommitQueuesTest {
 
         assertThat(turns.subList(1, 20)).map(turn -> loseTurn(turn, "a", false)).containsOnly(100L);
         assertThat(takeTurns(40)).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SHARED", "ALONE"})
+    void aWriteWhoseTurnGetsNoConnectionRunsOnTheReserveBeforeItsNextTurn(Stage stage) {
+        Submission write = stage == Stage.SHARED ? addStatements(1).getFirst() : add("Order", (Write.Code) _ -> {});
+        meetLock(take(stage));
+        var exhausted = new Result.WriteFailed(Result.WriteFailed.Reason.UNAVAILABLE, "no connection");
+
+        assertThat(queues.retry(takeOldest(), exhausted, nanos, nanos)).isTrue();
+
+        Batch attempt = take(stage);
+        assertThat(attempt.submissions()).containsExactly(write);
+        assertThat(takeTurns(3)).isEmpty();
+        meetLock(attempt);
+        assertThat(takeTurns(3)).hasSize(1);
     }
 
     @Test
