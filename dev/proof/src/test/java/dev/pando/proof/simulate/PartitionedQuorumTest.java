@@ -169,24 +169,49 @@ class PartitionedQuorumTest {
         });
     }
 
+    @Test
+    void aFailoverThatWaitsForTheVotersStartsNeitherByADrainNorByItsUndoing() {
+        each(4, 1, stage -> {
+            var voter = stage.nodes.member("n1");
+            stage.nodes.run(
+                    voter.node(), () -> assertThat(voter.app().drain(LONG)).isZero());
+            stage.cut(List.of("n3"));
+            String id = awaitClaimOfN2(stage);
+            stage.cut(List.of("n1"));
+            var claimant = stage.nodes.member("n2");
+
+            stage.nodes.run(claimant.node(), () -> {
+                assertThat(claimant.app().drain(LONG)).isPositive();
+                claimant.app().undrain(LONG);
+            });
+
+            assertThat(claimsOfN2(stage)).contains(id);
+            healAndLook(stage);
+        });
+    }
+
     /// Partitions n2 just as it claims a child of the partitioned n3. The only voter is n1.
     private static void interruptFailover(Consumer<SimulatedQuorum.Stage> test) {
         each(3, 1, stage -> {
             stage.cut(List.of("n3"));
-            var claimant = stage.nodes.member("n2");
-            assertThat(stage.nodes
-                            .simulation()
-                            .until(
-                                    () -> claimant.app().children().stream()
-                                            .anyMatch(child -> child.state() == ChildState.PENDING
-                                                    && child.owner()
-                                                            .equals(claimant.node()
-                                                                    .name())),
-                                    LONG))
-                    .isTrue();
+            var _ = awaitClaimOfN2(stage);
             stage.cut(List.of("n2"));
             test.accept(stage);
         });
+    }
+
+    private static String awaitClaimOfN2(SimulatedQuorum.Stage stage) {
+        assertThat(stage.nodes.simulation().until(() -> !claimsOfN2(stage).isEmpty(), LONG))
+                .isTrue();
+        return claimsOfN2(stage).getFirst();
+    }
+
+    private static List<String> claimsOfN2(SimulatedQuorum.Stage stage) {
+        return stage.nodes.member("n2").app().children().stream()
+                .filter(child -> child.state() == ChildState.PENDING
+                        && child.owner().name().equals("n2"))
+                .map(Child::id)
+                .toList();
     }
 
     /// It was about to take children over when the partition healed, and does not notice the next one for seconds.

@@ -126,6 +126,14 @@ final class Failover {
         return interrupted.isPresent();
     }
 
+    /// Whether the voters have yet to confirm this node's claim. Until then the child must not start anywhere.
+    boolean isUnconfirmed(Entry mine) {
+        return takeOvers
+                .flatMap(open -> open.get(mine.key()))
+                .filter(takeOver -> takeOver.claimed().claim().equals(mine.claim()))
+                .isPresent();
+    }
+
     private boolean isInterrupted(PendingTakeOvers.TakeOver takeOver) {
         return records.mine(takeOver.claimed().key())
                 .filter(entry -> entry.state() == ChildState.SUSPENDED

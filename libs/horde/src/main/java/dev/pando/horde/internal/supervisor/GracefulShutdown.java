@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -115,7 +116,9 @@ final class GracefulShutdown {
     }
 
     /// Reverts [#begin], and returns the reason if that is not possible now.
-    Optional<String> undrain() {
+    ///
+    /// @param isUnconfirmed see [Failover#isUnconfirmed]
+    Optional<String> undrain(Predicate<Entry> isUnconfirmed) {
         if (!peers.isLeaving()) {
             return Optional.empty();
         }
@@ -133,7 +136,7 @@ final class GracefulShutdown {
         waiting.clear();
         // A drained node does not restart a child whose move to another node has failed.
         left.stream()
-                .filter(entry -> entry.state() == ChildState.PENDING)
+                .filter(entry -> entry.state() == ChildState.PENDING && !isUnconfirmed.test(entry))
                 .forEach(entry -> children.launch(entry.key()));
         return Optional.empty();
     }

@@ -128,7 +128,7 @@ final class MoveQueue {
             return null;
         }
         Wish wish = requireNonNull(wishes.get(key));
-        if (child != null && isMovable(child.state())) {
+        if (child != null && isMovable(child)) {
             Optional<Pid> target = target(child, wish.to());
             if (target.isPresent()) {
                 return new Ready(child, wish, target.get());
@@ -151,8 +151,9 @@ final class MoveQueue {
     }
 
     /// Whether a child can move: it is running, or waits for a restart.
-    private static boolean isMovable(ChildState state) {
-        return state == ChildState.RUNNING || state == ChildState.PENDING;
+    private boolean isMovable(Entry child) {
+        return child.state() == ChildState.RUNNING
+                || (child.state() == ChildState.PENDING && !context.isUnconfirmed(child));
     }
 
     boolean waitsForFormerOwner(Payload key) {

@@ -95,6 +95,9 @@ final class Moves {
         /// refuse to adopt it from this node.
         boolean isHeldByFormer(Entry entry);
 
+        /// Whether a child's failover to this node still waits for the voters.
+        boolean isUnconfirmed(Entry entry);
+
         /// The node for a child, if that is another one.
         ///
         /// @param without the nodes to exclude

@@ -278,7 +278,7 @@ final class SupervisorState implements Moves.Context {
                 shutdown.begin(Self.from(leave), leave.timeout());
             }
             case SupervisorProtocol.Undrain undrain -> {
-                Self.from(undrain).reply(shutdown.undrain());
+                Self.from(undrain).reply(shutdown.undrain(failover::isUnconfirmed));
                 capacityChanged();
             }
             case SupervisorProtocol.Members members ->
@@ -567,6 +567,11 @@ final class SupervisorState implements Moves.Context {
     @Override
     public boolean isHeldByFormer(Entry entry) {
         return adoptions.isHeldByFormer(entry.key());
+    }
+
+    @Override
+    public boolean isUnconfirmed(Entry entry) {
+        return failover.isUnconfirmed(entry);
     }
 
     @Override
