@@ -74,7 +74,7 @@ final class Answers {
             repeat(request, known.answer);
             return false;
         }
-        if (cache.isFull(now())) {
+        if (cache.isFull(this::now)) {
             String what = self + ", which keeps answers that their callers have not received";
             self.node.calls().fail(request, new ExitReason.Overloaded(what, ReplyCache.EXPIRING_MAX));
             return false;

@@ -59,20 +59,31 @@ final class Calls {
     // ---- the caller
 
     /// @param caller the process that calls; null if the calling thread is not a process
+    <R> R call(@Nullable LocalProcess caller, Dest to, Call<R> message, Duration timeout) {
+        return observed(caller, to, message, node.host().clock().nanos(), timeout, null);
+    }
+
+    /// One attempt of a request, see [Node#callOnce].
+    <R> R callOnce(Ref id, Dest to, Call<R> message, Duration timeout, Duration repeats, AnswerRetention retention) {
+        long start = node.host().clock().nanos();
+        var repeatable = new Request.Repeatable(id, start + Node.nanos(repeats), retention);
+        return observed(Self.orNull(), to, message, start, timeout, repeatable);
+    }
+
     /// @param repeatable null for a request that is sent once
-    <R> R call(
+    private <R> R observed(
             @Nullable LocalProcess caller,
             Dest to,
             Call<R> message,
+            long start,
             Duration timeout,
             Request.@Nullable Repeatable repeatable) {
         CallObserver observing = observer;
         if (observing == null) {
-            return traced(caller, to, message, timeout, repeatable);
+            return traced(caller, to, message, start, timeout, repeatable);
         }
-        long start = node.host().clock().nanos();
         try {
-            R answer = traced(caller, to, message, timeout, repeatable);
+            R answer = traced(caller, to, message, start, timeout, repeatable);
             observing.called(message.getClass(), node.host().clock().nanos() - start, null);
             return answer;
         } catch (ExitException e) {
@@ -85,12 +96,13 @@ final class Calls {
             @Nullable LocalProcess caller,
             Dest to,
             Call<R> message,
+            long start,
             Duration timeout,
             Request.@Nullable Repeatable repeatable) {
         TraceContext context = Traced.contextOf(message);
         return context == null
-                ? call(caller, to, message, timeout, repeatable, null)
-                : context.call(message.getClass(), sent -> call(caller, to, message, timeout, repeatable, sent));
+                ? call(caller, to, message, start, timeout, repeatable, null)
+                : context.call(message.getClass(), sent -> call(caller, to, message, start, timeout, repeatable, sent));
     }
 
     /// @param context the trace context of the call; null without a trace
@@ -98,18 +110,20 @@ final class Calls {
             @Nullable LocalProcess caller,
             Dest to,
             Call<R> message,
+            long start,
             Duration timeout,
             Request.@Nullable Repeatable repeatable,
             @Nullable TraceContext context) {
-        long deadline = node.deadline(timeout);
+        long deadline = start + Node.nanos(timeout);
         Request request = new Request(message, caller, repeatable);
-        ReplySlot slot = begin(caller, to, request, context, timeout, deadline);
+        ReplySlot slot = begin(caller, to, request, context, timeout, deadline, deadline);
         Object outcome = outcome(caller, slot, timeout, deadline);
         while (outcome instanceof ReplySlot.Failure(ExitReason.Moved(Pid successor))
                 && isBefore(deadline)
                 && !isForOneProcess(message)) {
             Duration left = Duration.ofNanos(deadline - node.host().clock().nanos());
-            slot = begin(caller, successor, new Request(message, caller, repeatable), context, left, deadline);
+            slot = begin(
+                    caller, successor, new Request(message, caller, repeatable), context, left, deadline, deadline);
             outcome = outcome(caller, slot, timeout, deadline);
         }
         if (outcome instanceof ReplySlot.Failure(ExitReason reason)) {
@@ -145,11 +159,12 @@ final class Calls {
         try {
             long now = node.host().clock().nanos();
             for (Dest each : new LinkedHashSet<>(to)) {
-                begun.put(each, begin(caller, each, new Request(message, caller, null), context, timeout, now));
+                begun.put(
+                        each, begin(caller, each, new Request(message, caller, null), context, timeout, deadline, now));
             }
             // All other servers have been asked, so it is now safe to wait for room in a full queue to a node.
             begun.replaceAll((each, slot) -> slot instanceof RemoteCall call && call.isCrowded()
-                    ? begin(caller, each, new Request(message, caller, null), context, timeout, deadline)
+                    ? begin(caller, each, new Request(message, caller, null), context, timeout, deadline, deadline)
                     : slot);
             begun.forEach((each, slot) -> {
                 Object outcome = outcome(caller, slot, timeout, deadline);
@@ -182,14 +197,16 @@ final class Calls {
             Request request,
             @Nullable TraceContext context,
             Duration timeout,
+            long deadline,
             long roomUntil) {
         if (!timeout.isPositive()) {
             return overdue(timeout);
         }
         return switch (node.resolve(to)) {
             case Pid pid
-            when node.isOurs(pid) -> beginHere(caller, node.here(pid), to, request, context, timeout, roomUntil);
-            case Name local -> beginHere(caller, node.here(local), to, request, context, timeout, roomUntil);
+            when node.isOurs(pid) ->
+                beginHere(caller, node.here(pid), to, request, context, timeout, deadline, roomUntil);
+            case Name local -> beginHere(caller, node.here(local), to, request, context, timeout, deadline, roomUntil);
             case Pid pid ->
                 beginThere(
                         pid.node(),
@@ -204,7 +221,7 @@ final class Calls {
                         ref -> request(caller, ref, remote.node(), remote.name(), request, context, timeout),
                         timeout,
                         roomUntil);
-            case Via _ -> beginHere(caller, null, to, request, context, timeout, roomUntil);
+            case Via _ -> beginHere(caller, null, to, request, context, timeout, deadline, roomUntil);
         };
     }
 
@@ -226,6 +243,7 @@ final class Calls {
             Request request,
             @Nullable TraceContext context,
             Duration timeout,
+            long deadline,
             long roomUntil) {
         if (server == null) {
             return failed(new ExitReason.NoProcess(to.toString()));
@@ -234,7 +252,7 @@ final class Calls {
             throw new IllegalStateException(server + " calls itself, and would wait for ever");
         }
         if (server.shedsBacklog()) {
-            request.budget(node.deadline(timeout), Node.nanos(timeout));
+            request.budget(deadline, Node.nanos(timeout));
         }
         if (!server.awaitRoom(roomUntil)) {
             return failed(server.overloaded());

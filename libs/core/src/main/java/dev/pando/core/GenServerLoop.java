@@ -409,9 +409,7 @@ final class GenServerLoop<M, S> implements Loop {
             return false;
         }
         overload.missed(budget, now());
-        String why = "worker " + self.labelWithId()
-                + " is overloaded and cannot answer in time; it has not handled the call";
-        self.node.calls().fail(request, new ExitReason.Overloaded(why, 0));
+        self.node.calls().fail(request, LoadShedder.refusal(self.labelWithId()));
         return true;
     }
 

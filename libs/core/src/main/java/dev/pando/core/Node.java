@@ -317,7 +317,7 @@ public final class Node implements AutoCloseable {
     public Object state(Pid pid, Duration timeout) {
         Call<?> request = isOurs(pid) ? new StateRequest.ReadState() : new StateRequest.ShowState();
         try {
-            return calls.call(Self.orNull(), pid, request, timeout, null);
+            return calls.call(Self.orNull(), pid, request, timeout);
         } catch (ExitException e) {
             if (e.reason() instanceof ExitReason.NotAccepted && !understands(pid.node(), Feature.REMOTE_STATE)) {
                 throw new IllegalArgumentException(
@@ -429,7 +429,7 @@ public final class Node implements AutoCloseable {
     /// @throws dev.pando.core.wire.WireException if the server is remote and the request is not serializable
     public <R> R call(Dest to, Call<R> request, Duration timeout) {
         requireNonNull(request, "request");
-        return calls.call(Self.orNull(), to, request, timeout, null);
+        return calls.call(Self.orNull(), to, request, timeout);
     }
 
     /// As [#call(Dest, Call, Duration)], but idempotent, so you can retry when the outcome is unknown. A server
@@ -461,8 +461,7 @@ public final class Node implements AutoCloseable {
         requireNonNull(id, "id");
         requireNonNull(request, "request");
         requireNonNull(retention, "retention");
-        return calls.call(
-                Self.orNull(), to, request, timeout, new Request.Repeatable(id, deadline(repeats), retention));
+        return calls.callOnce(id, to, request, timeout, repeats, retention);
     }
 
     /// Sends a cast with an id, and waits until the server has handled it. Under the same id it can be sent again,

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a server's answers to requests with an id, so that a repeated request is not handled twice.
@@ -124,22 +125,28 @@ final class ReplyCache {
 
     /// Removes the entries whose requests can no longer be retried.
     void sweep(long nowNanos) {
-        expiring.removeIf(entry -> {
-            boolean expired = !entry.request.mayComeAgain(nowNanos - TRANSIT_NANOS);
-            if (expired) {
+        // This runs for each call, and `removeIf` would allocate a bit set.
+        int kept = 0;
+        for (int i = 0; i < expiring.size(); i++) {
+            Entry entry = expiring.get(i);
+            if (entry.request.mayComeAgain(nowNanos - TRANSIT_NANOS)) {
+                expiring.set(kept++, entry);
+            } else {
                 entries.remove(entry.id());
                 removed.accept(entry);
             }
-            return expired;
-        });
+        }
+        while (expiring.size() > kept) {
+            expiring.removeLast();
+        }
         sweepAtSize = expiring.size() <= SWEEP_ALWAYS_MAX ? 0 : 2 * expiring.size();
         sweptNanos = nowNanos;
     }
 
-    /// Whether the server has to refuse new requests with an id.
-    boolean isFull(long nowNanos) {
-        if (expiring.size() >= EXPIRING_MAX && nowNanos - sweptNanos >= FULL_SWEEP_INTERVAL_NANOS) {
-            sweep(nowNanos);
+    /// Whether the server has to refuse new requests with an id. Only a cache at its limit reads the clock.
+    boolean isFull(LongSupplier clock) {
+        if (expiring.size() >= EXPIRING_MAX && clock.getAsLong() - sweptNanos >= FULL_SWEEP_INTERVAL_NANOS) {
+            sweep(clock.getAsLong());
         }
         return expiring.size() >= EXPIRING_MAX;
     }

@@ -90,7 +90,7 @@ public final class Self {
     public static <R> R call(Dest to, Call<R> request, Duration timeout) {
         requireNonNull(request, "request");
         LocalProcess self = process();
-        return self.node.calls().call(self, to, request, timeout, null);
+        return self.node.calls().call(self, to, request, timeout);
     }
 
     /// Puts a message into this process's own mailbox after a delay, unless the process has ended. A server that

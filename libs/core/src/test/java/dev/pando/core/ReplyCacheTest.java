@@ -53,13 +53,13 @@ class ReplyCacheTest {
     @Test
     void answersThatDoNotArriveCauseBackPressureUntilTheirCallersGiveUp() {
         for (int i = 0; i < ReplyCache.EXPIRING_MAX; i++) {
-            assertThat(cache.isFull(0)).isFalse();
+            assertThat(cache.isFull(() -> 0)).isFalse();
             add(AnswerRetention.UNTIL_RECEIVED, 0, MINUTE);
         }
 
-        assertThat(cache.isFull(MINUTE)).isTrue();
+        assertThat(cache.isFull(() -> MINUTE)).isTrue();
         assertThat(removed).isEmpty();
-        assertThat(cache.isFull(3 * MINUTE)).isFalse();
+        assertThat(cache.isFull(() -> 3 * MINUTE)).isFalse();
     }
 
     @Test

@@ -50,7 +50,10 @@ public final class CallMeters implements MeterBinder {
                 .map(server -> byServer.size() < SERVERS_MAX || byServer.containsKey(server) ? server : "other")
                 .map(server -> byServer.computeIfAbsent(server, _ -> timers(registry, server)));
         node.observeCalls((request, nanos, failure) -> {
-            Optional<Timers> timers = byRequest.computeIfAbsent(request, register);
+            Optional<Timers> timers = byRequest.get(request);
+            if (timers == null) {
+                timers = byRequest.computeIfAbsent(request, register);
+            }
             if (timers.isPresent()) {
                 timers.get().of(failure).record(nanos, TimeUnit.NANOSECONDS);
             }

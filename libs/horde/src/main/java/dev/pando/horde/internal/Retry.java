@@ -13,10 +13,10 @@ import dev.pando.core.Self;
 import dev.pando.core.StateNotStored;
 import dev.pando.core.internal.Pause;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
+import dev.pando.core.internal.server.LoadShedder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -41,27 +41,10 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         }
     }
 
-    /// The deadline of one attempt.
-    ///
-    /// @param lastNanos the deadline of the last attempt
-    private record Deadline(Node node, long nanos, long lastNanos) {
-
-        Deadline(Node node, long nanos) {
-            this(node, nanos, nanos);
-        }
-
-        Duration left() {
-            return until(nanos);
-        }
-
-        /// The time left for all further attempts.
-        Duration leftInAll() {
-            return until(lastNanos);
-        }
-
-        private Duration until(long then) {
-            return Duration.ofNanos(then - node.host().clock().nanos());
-        }
+    /// Sends one attempt of a request.
+    private interface Sender<R> {
+        /// @param leftInAll the time left for this attempt and all further ones
+        R send(Pid worker, Duration left, Duration leftInAll);
     }
 
     /// The default policy: attempts of at most 5 seconds, repeated after the process was unreachable, had moved or
@@ -85,15 +68,13 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
     public <R> R call(
             Ref id, AnswerRetention retention, Function<Duration, Pid> worker, Call<R> request, Duration timeout) {
         return run(
-                timeout,
-                worker,
-                (pid, time) -> node.callOnce(id, pid, request, time.left(), time.leftInAll(), retention));
+                timeout, worker, (pid, left, leftInAll) -> node.callOnce(id, pid, request, left, leftInAll, retention));
     }
 
     /// Sends a cast until it is handled, for as long as one try may take.
     public void cast(Ref id, Function<Duration, Pid> worker, Cast message) {
-        var _ = run(each, within -> findForCast(worker, within), (pid, time) -> {
-            node.castOnce(id, pid, message, time.left(), CAST_RETENTION);
+        var _ = run(each, within -> findForCast(worker, within), (pid, left, _) -> {
+            node.castOnce(id, pid, message, left, CAST_RETENTION);
             return true;
         });
     }
@@ -111,16 +92,18 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         }
     }
 
-    private <R> R run(Duration timeout, Function<Duration, Pid> worker, BiFunction<Pid, Deadline, R> send) {
+    private <R> R run(Duration timeout, Function<Duration, Pid> worker, Sender<R> sender) {
         long nanos = (timeout.compareTo(Node.FOREVER) > 0 ? Node.FOREVER : timeout).toNanos();
-        Deadline end = new Deadline(node, node.host().clock().nanos() + nanos);
+        long start = now();
+        long end = start + nanos;
         Failures failures = null;
-        for (int tries = 0; ; tries++) {
-            Deadline deadline = next(end);
+        for (int tries = 0; ; tries++, start = now()) {
+            long deadline = start + Math.min(end - start, each.toNanos());
             Pid pid = null;
             try {
-                pid = worker.apply(deadline.left());
-                return send.apply(pid, deadline);
+                pid = worker.apply(Duration.ofNanos(deadline - start));
+                long found = now();
+                return sender.send(pid, Duration.ofNanos(deadline - found), Duration.ofNanos(end - found));
             } catch (ExitException e) {
                 checkpoint();
                 if (!retried.test(e.reason())) {
@@ -128,12 +111,9 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
                 }
                 failures = failures == null ? new Failures() : failures;
                 failures.add(e, pid != null);
-                Duration left = end.left();
+                Duration left = Duration.ofNanos(end - now());
                 // The last attempt has waited in an overloaded worker's mailbox. A shorter one could only time out.
-                boolean isShed = pid != null
-                        && deadline.equals(end)
-                        && e.reason() instanceof ExitReason.Overloaded(String _, int max)
-                        && max == 0;
+                boolean isShed = pid != null && deadline == end && LoadShedder.isRefusal(e.reason());
                 // A closing node ends its processes, so this loop needs no check of its own.
                 if (isShed
                         || left.compareTo(ATTEMPT_TIMEOUT_MIN.multipliedBy(2)) < 0
@@ -146,9 +126,8 @@ public record Retry(Node node, Duration each, Predicate<ExitReason> retried) {
         }
     }
 
-    private Deadline next(Deadline end) {
-        long now = node.host().clock().nanos();
-        return end.nanos() - now < each.toNanos() ? end : new Deadline(node, now + each.toNanos(), end.nanos());
+    private long now() {
+        return node.host().clock().nanos();
     }
 
     /// Lets the calling process exit if it must. That does not count as a failed attempt.

@@ -1,5 +1,6 @@
 package dev.pando.core.internal.server;
 
+import dev.pando.core.ExitReason;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -56,6 +57,17 @@ public final class LoadShedder {
     public LoadShedder(long nowNanos) {
         missedNanos = nowNanos;
         idleUntilNanos = nowNanos + IDLE_TIME.toNanos();
+    }
+
+    /// The failure of a refused call.
+    public static ExitReason refusal(String worker) {
+        return new ExitReason.Overloaded(
+                "worker " + worker + " is overloaded and cannot answer in time; it has not handled the call", 0);
+    }
+
+    /// Whether a worker has failed a call with a [#refusal]. Each other `Overloaded` from a worker names a limit.
+    public static boolean isRefusal(ExitReason failure) {
+        return failure instanceof ExitReason.Overloaded overloaded && overloaded.mailboxMax() == 0;
     }
 
     /// Notes a call that has expired or was refused.
