@@ -394,7 +394,7 @@ final class GenServerLoop<M, S> implements Loop {
         boolean isCall = !(request.message() instanceof ConfirmedCast || request.message() instanceof StateRequest);
         if (budget != null && isCall && budget.isSpent(now())) {
             shedder = shedder == null ? new LoadShedder(now()) : shedder;
-            shedder.missed(budget, now());
+            shedder.missed(request.message().getClass(), budget, now());
         }
     }
 
@@ -408,7 +408,7 @@ final class GenServerLoop<M, S> implements Loop {
         if (budget == null || !overload.isTooLate(request.message().getClass(), budget, now())) {
             return false;
         }
-        overload.missed(budget, now());
+        overload.missed(request.message().getClass(), budget, now());
         self.node.calls().fail(request, LoadShedder.refusal(self.labelWithId()));
         return true;
     }

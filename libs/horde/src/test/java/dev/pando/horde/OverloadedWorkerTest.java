@@ -37,6 +37,9 @@ final class OverloadedWorkerTest {
 
     record Add(int millis) implements Message, Call<Integer> {}
 
+    /// Is slow until the sum has reached a value.
+    record Query(int millis, int slowUntil) implements Message, Call<Integer> {}
+
     record Get() implements Message, Call<Integer> {}
 
     record Note() implements Message, Cast {}
@@ -53,6 +56,10 @@ final class OverloadedWorkerTest {
                 case Add add -> {
                     Self.sleep(Duration.ofMillis(add.millis()));
                     yield Step.reply(add, sum + 1, sum + 1);
+                }
+                case Query query -> {
+                    Self.sleep(Duration.ofMillis(sum < query.slowUntil() ? query.millis() : 2));
+                    yield Step.reply(query, sum + 1, sum + 1);
                 }
                 case Get get -> Step.reply(get, sum, sum);
                 case Note _ -> Step.noReply(sum + NOTE);
@@ -203,6 +210,24 @@ final class OverloadedWorkerTest {
         assertThat(failures.lastEntry().getValue().describe()).contains("'hot' is overloaded");
         int refused = failures.lastKey();
         assertThat(nodes.call(node(refused), () -> call.apply(refused))).isEqualTo(before + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 12", "2000, 8", "6000, 6", "15000, 1"})
+    void queuedCallsAreServedOnceASlowDatabaseRecovers(int millis, int slowCalls) {
+        int intervalMillis = 40;
+        int arrivals = millis * slowCalls / intervalMillis;
+        int queued = (int) TIMEOUT.toMillis() / intervalMillis;
+        for (int outage = 0; outage < 2; outage++) {
+            int first = answers.size() + failures.size();
+            var query = new Query(millis, sum() + slowCalls);
+            offer(
+                    arrivals + 50,
+                    Duration.ofMillis(intervalMillis),
+                    i -> router(i).call("hot", query, TIMEOUT));
+
+            assertThat(failures.lastKey() - first).isBetween(0, arrivals - queued + 5);
+        }
     }
 
     @Test

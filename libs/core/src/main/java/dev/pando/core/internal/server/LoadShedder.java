@@ -14,7 +14,11 @@ import java.util.Map;
 ///
 /// **Approach.** A worker gets a shedder once a call has expired in its mailbox. It then times its handler for
 /// each type of message, and refuses a call that has less time left. The answer also needs time to reach the
-/// caller, which the worker cannot measure. So a margin grows with each lost call, until the worker is idle.
+/// caller, which the worker cannot measure. So a margin grows while calls are lost, until the worker is idle.
+///
+/// A handler may be slow only until its database recovers. The estimate is then wrong, and refuses all the calls
+/// that arrive during one slow call. Ignoring a correct estimate costs one answer each time. So, as in the ski
+/// rental problem, a worker that loses N calls for each that it handles trusts its estimate after N samples.
 ///
 /// **Invariant.** A call to an idle worker has no [Budget] and is never refused, and samples expire. So an
 /// outdated estimate corrects itself.
@@ -29,7 +33,7 @@ public final class LoadShedder {
     /// Above the round trip between any two regions.
     private static final Duration MARGIN_MAX = Duration.ofMillis(500);
 
-    /// A lost call adds this fraction of its timeout to the margin.
+    /// The margin grows by this fraction of a lost call's timeout, at most once for each handled call.
     private static final int MARGIN_STEPS = 500;
 
     private static final Duration SAMPLE_RETENTION = Duration.ofSeconds(10);
@@ -49,10 +53,28 @@ public final class LoadShedder {
 
     private record Sample(long nanos, long endNanos) {}
 
-    private final Map<Class<?>, Deque<Sample>> samples = new HashMap<>();
+    /// The calls of one type. The counts begin when the worker last kept up.
+    private static final class History {
+        final Deque<Sample> recent = new ArrayDeque<>(SAMPLES_MAX);
+        long handledAfterMiss;
+        long missed;
+
+        boolean hasEnoughSamples() {
+            return recent.size() >= SAMPLES_MIN && handledAfterMiss >= missed / Math.max(1, handledAfterMiss);
+        }
+
+        void resetCounts() {
+            handledAfterMiss = 0;
+            missed = 0;
+        }
+    }
+
+    private final Map<Class<?>, History> histories = new HashMap<>();
     private long missedNanos;
     private long idleUntilNanos;
     private long marginNanos;
+    private long marginStepNanos;
+    private boolean hasMissedSinceHandled;
 
     public LoadShedder(long nowNanos) {
         missedNanos = nowNanos;
@@ -71,10 +93,12 @@ public final class LoadShedder {
     }
 
     /// Notes a call that has expired or was refused.
-    public void missed(Budget call, long nowNanos) {
+    public void missed(Class<?> type, Budget call, long nowNanos) {
+        historyOf(type).missed++;
         missedNanos = nowNanos;
+        hasMissedSinceHandled = true;
         if (call.retryNanos() < call.timeoutNanos()) {
-            marginNanos = Math.min(marginNanos + call.timeoutNanos() / MARGIN_STEPS, MARGIN_MAX.toNanos());
+            marginStepNanos = call.timeoutNanos() / MARGIN_STEPS;
         }
     }
 
@@ -88,19 +112,31 @@ public final class LoadShedder {
 
     /// The median, so that a few slow calls refuse no quick ones.
     private long estimateNanos(Class<?> type, long nowNanos) {
-        Deque<Sample> recent = samples.get(type);
-        if (recent == null || recent.size() < SAMPLES_MIN) {
+        History history = historyOf(type);
+        Deque<Sample> recent = history.recent;
+        if (!history.hasEnoughSamples()) {
             return 0;
         }
         if (nowNanos - recent.getLast().endNanos() > SAMPLE_RETENTION.toNanos()) {
-            samples.remove(type);
+            histories.remove(type);
             return 0;
         }
         return recent.stream().mapToLong(Sample::nanos).sorted().toArray()[(recent.size() - 1) / 2];
     }
 
+    private History historyOf(Class<?> type) {
+        return histories.computeIfAbsent(type, _ -> new History());
+    }
+
     public void handled(Class<?> type, long startNanos, long nowNanos) {
-        Deque<Sample> recent = samples.computeIfAbsent(type, _ -> new ArrayDeque<>(SAMPLES_MAX));
+        marginNanos = Math.min(marginNanos + marginStepNanos, MARGIN_MAX.toNanos());
+        marginStepNanos = 0;
+        History history = historyOf(type);
+        if (hasMissedSinceHandled) {
+            history.handledAfterMiss++;
+        }
+        hasMissedSinceHandled = false;
+        Deque<Sample> recent = history.recent;
         if (recent.size() == SAMPLES_MAX) {
             recent.removeFirst();
         }
@@ -112,6 +148,10 @@ public final class LoadShedder {
     public boolean recovers(boolean wasIdle, long nowNanos) {
         if (wasIdle) {
             marginNanos = 0;
+            marginStepNanos = 0;
+            if (!hasMissedSinceHandled) {
+                histories.values().forEach(History::resetCounts);
+            }
         }
         return (wasIdle && nowNanos - idleUntilNanos > 0) || nowNanos - missedNanos > RECOVERY_TIME.toNanos();
     }
