@@ -1,6 +1,7 @@
 package dev.pando.observer.console;
 
 import dev.pando.cluster.Singleton;
+import dev.pando.cluster.internal.singleton.SingletonServer;
 import dev.pando.core.Crash;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
@@ -56,7 +57,7 @@ record ObservedWorker(
     private static ObservedWorker of(Node node, Singleton singleton) {
         Optional<Pid> pid = singleton.whereis();
         var child = new Child(
-                singleton.childSpec().id().replaceFirst("^pando\\.singleton\\.", ""),
+                SingletonServer.idOf(singleton),
                 pid.map(Pid::node).orElse(node.name()),
                 pid.isPresent() ? ChildState.RUNNING : ChildState.LOST_OWNER,
                 pid,

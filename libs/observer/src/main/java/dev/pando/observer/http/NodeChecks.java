@@ -3,6 +3,7 @@ package dev.pando.observer.http;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Singleton;
 import dev.pando.cluster.discovery.Topologies;
+import dev.pando.cluster.internal.singleton.SingletonServer;
 import dev.pando.core.Node;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.DistributedSupervisor;
@@ -65,7 +66,7 @@ final class NodeChecks {
         if (coversAll) {
             addTopologies(checks);
             for (Singleton singleton : lifecycle.components().all(Singleton.class)) {
-                String name = singleton.childSpec().id().replaceFirst("^pando\\.singleton\\.", "");
+                String name = SingletonServer.idOf(singleton);
                 checks.put(name + ".running", new Check(Severity.WARNING, singleton::problem));
             }
             checks.putAll(GlobalRegistries.checks(lifecycle, stateful));

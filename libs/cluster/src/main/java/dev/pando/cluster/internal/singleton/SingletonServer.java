@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
 public final class SingletonServer implements GenServer<SingletonMessage, Candidate> {
 
     private static final Logger log = LoggerFactory.getLogger(Singleton.class);
+    private static final String NAME_PREFIX = "pando.singleton.";
     private static final int NAME_LENGTH_MAX = 200;
 
     private final Singleton singleton;
@@ -57,7 +58,7 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
         this.singleton = singleton;
         this.cluster = cluster;
         this.spec = spec;
-        this.name = new Name("pando.singleton." + spec.id());
+        this.name = new Name(NAME_PREFIX + spec.id());
         this.elections = elections;
         this.directory = directory;
     }
@@ -77,6 +78,11 @@ public final class SingletonServer implements GenServer<SingletonMessage, Candid
         return ChildSpec.of(server.name.value(), server)
                 .name(server.name)
                 .shutdown(spec.shutdown().plus(Candidate.RELEASE_TIMEOUT.multipliedBy(2)));
+    }
+
+    /// The id of the spec that the application has given.
+    public static String idOf(Singleton singleton) {
+        return singleton.childSpec().id().substring(NAME_PREFIX.length());
     }
 
     private static void check(ChildSpec spec) {
