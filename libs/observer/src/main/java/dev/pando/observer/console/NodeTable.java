@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// process.
 final class NodeTable {
 
-    /// If more processes have crashed since the last report, their events merge by class.
+    /// If more processes have crashed within [Timeline#PAUSE], their events merge by class.
     private static final int NAMED_CRASHES_MAX = 5;
 
     /// How long a node stays in the table after it is gone, unless it is expected.
@@ -44,6 +45,9 @@ final class NodeTable {
         Map<String, Double> load = Map.of();
         Duration skew = Duration.ZERO;
         long crashes;
+
+        /// When each label of the recent crashes was last seen.
+        final Map<String, Instant> crashed = new HashMap<>();
 
         Known(Instant since, SortedMap<String, String> labels) {
             this.since = since;
@@ -104,7 +108,12 @@ final class NodeTable {
         List<Crash> crashes = report.crashes().stream()
                 .filter(crash -> crash.number() > known.crashes)
                 .toList();
-        boolean namesEach = crashes.stream().map(Crash::label).distinct().count() <= NAMED_CRASHES_MAX;
+        for (Crash crash : crashes) {
+            Instant oldest = crash.time().minus(Timeline.PAUSE);
+            known.crashed.values().removeIf(oldest::isAfter);
+            known.crashed.put(crash.label(), crash.time());
+        }
+        boolean namesEach = known.crashed.size() <= NAMED_CRASHES_MAX;
         crashes.forEach(crash -> {
             known.crashes = crash.number();
             events.add(Event.of(

@@ -94,6 +94,21 @@ final class NodeTableTest {
     }
 
     @Test
+    void steadyCrashesOfDifferentWorkersMergeByClass() {
+        table.up(B, new TreeMap<>(), NOW);
+        List<String> subjects = IntStream.of(1, 2, 3, 4, 5, 6, 7, 30)
+                .boxed()
+                .flatMap(i -> {
+                    var crash = new Crash(i, NOW.plusSeconds(i), new Pid(B, 1, i), "Cart '" + i + "'", "IOException");
+                    return told(report(List.of(crash), 0), i).stream();
+                })
+                .map(Event::subject)
+                .toList();
+
+        assertThat(subjects).endsWith("Cart '5'", "Cart", "Cart", "Cart '30'");
+    }
+
+    @Test
     void aSilentNodeHasNoFiguresUntilItAnswersAgain() {
         assertThat(table.up(B, new TreeMap<>(Map.of("region", "eu")), NOW)).isTrue();
         assertThat(table.up(B, new TreeMap<>(), NOW)).isFalse();
