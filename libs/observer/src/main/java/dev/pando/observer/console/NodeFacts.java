@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -50,7 +51,7 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final int STATE_MAX = 4_000;
     private static final Pattern NAMES_A_WORKER =
-            Pattern.compile(".*\\.(workers-down|workers-hung|starts-failed|states-lost|unsubscribed)");
+            Pattern.compile("(.*)\\.(workers-down|workers-hung|starts-failed|states-lost|unsubscribed)");
 
     NodeHealth health(long crashesAfter, NodeName asker) {
         // No supervisor times the handlers of singletons.
@@ -76,7 +77,7 @@ record NodeFacts(Parts parts, HealthChecks checks) {
     }
 
     private boolean isAcrossBorder(NodeName other) {
-        Stream<String> scopes = parts.supervisors().stream()
+        Stream<String> scopes = parts.allSupervisors().stream()
                 .flatMap(supervisor -> supervisor.scope().stream())
                 .map(Scope::label);
         return Stream.concat(Stream.of(Location.REGION), scopes).anyMatch(label -> parts.differsIn(label, other));
@@ -101,11 +102,12 @@ record NodeFacts(Parts parts, HealthChecks checks) {
 
     /// The ids of scoped workers stay in their scope.
     private HealthProblem withoutIds(HealthProblem problem, NodeName asker) {
-        boolean isWithheld = NAMES_A_WORKER.matcher(problem.check()).matches()
-                && parts.supervisor(problem.check().substring(0, problem.check().lastIndexOf('.')))
-                        .flatMap(DistributedSupervisor::scope)
-                        .filter(scope -> parts.differsIn(scope.label(), asker))
-                        .isPresent();
+        Matcher check = NAMES_A_WORKER.matcher(problem.check());
+        boolean isWithheld = check.matches()
+                && parts.allSupervisors().stream()
+                        .filter(one -> one.name().equals(check.group(1)))
+                        .flatMap(one -> one.scope().stream())
+                        .anyMatch(scope -> parts.differsIn(scope.label(), asker));
         return isWithheld
                 ? new HealthProblem(
                         problem.check(),

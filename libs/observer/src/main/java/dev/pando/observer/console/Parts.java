@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The components of a node that its console shows.
 ///
@@ -208,6 +209,15 @@ record Parts(
         return supervisors.stream().filter(SupervisorAccess::hasWorkers).toList();
     }
 
+    /// Also those that the console does not show.
+    List<DistributedSupervisor> allSupervisors() {
+        return Stream.concat(
+                        supervisors.stream(),
+                        NodeLifecycle.of(node()).components().all(DistributedSupervisor.class).stream())
+                .distinct()
+                .toList();
+    }
+
     List<Singleton> singletons() {
         return NodeLifecycle.of(node()).components().all(Singleton.class);
     }
@@ -215,7 +225,7 @@ record Parts(
     /// The supervisors of this node whose workers a console does not get, each with the reason.
     Map<String, String> withheldFrom(NodeName asker) {
         Map<String, String> reasons = new TreeMap<>();
-        for (DistributedSupervisor one : NodeLifecycle.of(node()).components().all(DistributedSupervisor.class)) {
+        for (DistributedSupervisor one : allSupervisors()) {
             if (SupervisorAccess.hasWorkers(one) && supervisor(one.name()).isEmpty()) {
                 reasons.put(one.name(), "the console there lacks '" + one.name() + "'; add it with Console.supervisor");
             }
