@@ -275,6 +275,16 @@ public final class Rules {
         if (internal.getName().equals("dev.pando.observer.internal.QuorumCheck")) {
             return true;
         }
+        // A router recognizes the refusal of an overloaded worker.
+        if (internal.getName().equals("dev.pando.core.internal.server.LoadShedder")
+                && user.equals("dev.pando.horde.internal")) {
+            return true;
+        }
+        // Health checks and the console name a singleton by its id.
+        if (internal.getName().equals("dev.pando.cluster.internal.singleton.SingletonServer")
+                && user.startsWith("dev.pando.observer")) {
+            return true;
+        }
         // Jobs need spare carriers.
         if (internal.getName().equals("dev.pando.core.internal.carriers.CarrierDemand")
                 && user.startsWith("dev.pando.entities")) {
