@@ -7,17 +7,17 @@ import java.util.Locale;
 enum DemoProfile {
     SINGLE(
             1,
-            "one node, with names and a supervisor of its own",
-            "nothing is recorded twice; when the node is lost, the rest waits for its restart"),
+            "one node, with a local registry and supervisor",
+            "nothing is recorded twice; if the node fails, the other donations wait for its restart"),
     MANUAL(
             3,
-            "nodes connected by hand, with names that a majority grants",
-            "a name has one holder; the application starts the workers of a lost node again, after its lease"),
-    GLOBAL(3, "nodes that find each other, with names that a majority grants", MANUAL.promise),
+            "nodes connected by hand, with a registry that needs a majority",
+            "the application restarts the workers of a failed node when their leases expire"),
+    GLOBAL(3, "nodes that discover each other, with a registry that needs a majority", MANUAL.promise),
     HORDE(
             2,
-            "nodes that find each other, with replicated names and supervision",
-            "the workers of a lost node go on elsewhere at once; each side of a partition goes on");
+            "nodes that discover each other, with a distributed supervisor",
+            "the workers of a failed node restart on the other nodes at once");
 
     /// With fewer, the loss of one would end what is promised.
     private final int nodesMin;
