@@ -96,11 +96,14 @@ public final class Questions {
         return choice.options().asMap().containsKey(option);
     }
 
-    /// Whether the question is if a column is read at all. No value of its option could answer that with no.
+    /// Whether a placeholder for the question's own option would mislead: no choice sets that option, or it
+    /// stands for only one of two answers, such as `--accept` beside `--skip`.
     private static boolean needsWholeChoice(Question question) {
         List<Question.Answer> choices = question.choices();
-        return choices.size() <= 2
-                && choices.stream().anyMatch(choice -> sets(choice, "ignore") || sets(choice, "anonymous"));
+        long others = choices.stream()
+                .filter(choice -> !sets(choice, question.option()))
+                .count();
+        return others > 0 && (others == choices.size() || choices.size() == 2);
     }
 
     private static String label(Question question) {

@@ -74,6 +74,25 @@ class ImportQuestionsTest {
                 .contains(": EUR 5.00", "the median gift is");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        donor,amount,f~A,€5,a~B,-€2,b | --accept f=a | --skip f=b
+        donor,amount,f~A,€5,a~B,€2,b | --accept f=a | --skip f=b
+        donor,amount,Ccy,Card Currency~A,5,EUR,EUR~B,0,EUR,USD | --amount 2 | --currency-column Ccy
+        """)
+    void theClosingCommandProposesOnlyListedAnswers(String rows, String given, String choice) throws IOException {
+        Path file = file("a.csv", rows.replace('~', '\n'));
+
+        Outcome refusal = Outcome.of(
+                Stream.concat(Stream.of("import", file, "--dry-run", "--region", "x"), Stream.of(given.split(" ", -1)))
+                        .toArray());
+
+        assertThat(refusal.err())
+                .contains(choice + "  (", "Fill in CHOICE and run")
+                .doesNotContain("Pass --");
+        assertThat(follow(refusal, "CHOICE", choice).out()).contains(": EUR 5.00");
+    }
+
     @Test
     void textsOfTheFileAreQuotedForTheShell() throws IOException {
         Outcome refusal = dryRun(file("a.csv", "donor,amount,Status\nAda,1,Paid\nBen,2,it's $(x)\n"));
