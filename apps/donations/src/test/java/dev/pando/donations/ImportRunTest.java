@@ -338,6 +338,28 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    void feesAreNamedAsAPossibleCauseOfARefundAboveItsGift() throws Exception {
+        String file = HEADER + "Ada,9.40,2025-01-15\nAda,-9.70,2025-01-16\n";
+
+        assertThat(books.importing(DATED, file).question().orElseThrow().text()).contains("net of fees");
+        assertThat(books.importing(DATED + " overlap=SAME", file).notes())
+                .singleElement()
+                .asString()
+                .contains("EUR 9.70 is not recorded", "net of fees");
+        assertThat(books.totals()).isEqualTo("1: EUR 9.40");
+    }
+
+    @Test
+    void feesAreNamedOnlyIfARefundExceedsTheWholeGiftThatItNames() throws Exception {
+        String file = "no,of,donor,amount\nT1,,Ada,9.40\nT2,T1,Ada,-9.70\nT3,T1,Ada,-5.00\nT4,T1,Ada,-6.00\n";
+
+        assertThat(books.importing(UNDATED + " id=no refund-of=of", file).notes())
+                .satisfiesExactly(
+                        note -> assertThat(note).contains("EUR 9.70 is not recorded", "net of fees"),
+                        note -> assertThat(note).endsWith("only EUR 4.40 is left of the refunded donation"));
+    }
+
+    @Test
     void equalGiftsWithTheIdsOfTwoProvidersRaiseNoQuestion() throws Exception {
         String start = "no," + HEADER + "T1,Ada,10.00,2025-01-15\n";
         books.importing(DATED + " id=no", start);

@@ -93,7 +93,8 @@ final class Doubts {
             if (hasLedger && !history.isRepeat && refunds.orphans.count() > 0) {
                 var answers = sentences.isEmpty() ? List.of(UNKNOWN, REST) : List.of(UNKNOWN, SAME, OTHER);
                 ask(refunds.orphans, "refunds or expenses fit no donation");
-                return question(" If a file has their donations, import it first: an answer leaves them out.", answers);
+                String advice = " If a file has their donations, import it first: an answer leaves them out. ";
+                return question(advice + RefundMatcher.FEES_HINT + ".", answers);
             }
         }
         return sentences.isEmpty() ? Optional.empty() : question(advice(), answers());

@@ -33,6 +33,9 @@ import org.joda.money.Money;
 /// and not with the donations, which are streamed past the open refunds. Not thread-safe.
 final class RefundMatcher {
 
+    /// A provider may list a donation without its fee, and refund more than that.
+    static final String FEES_HINT = "If a refund exceeds its donation, the amounts may be net of fees";
+
     private final ImportFiles files;
     private final LedgerView ledger;
     private final History history;
@@ -308,7 +311,9 @@ final class RefundMatcher {
     private void add(FileRefund refund, Money amount, Donation donation) {
         Money left = left(donation);
         if (!left.isSameCurrency(amount) || left.isLessThan(amount)) {
-            unmatched(refund, "only " + left + " is left of the refunded donation");
+            boolean exceedsDonation = left.isSameCurrency(amount) && amount.isGreaterThan(donation.amount());
+            String hint = exceedsDonation ? ". " + FEES_HINT : "";
+            unmatched(refund, "only " + left + " is left of the refunded donation" + hint);
             return;
         }
         String id = ids(refund)
@@ -326,7 +331,8 @@ final class RefundMatcher {
         Stream<Recorded> erased = recorded.ofDonor(refund, Donor.ERASED.name(), refund.amount())
                 .filter(one -> one.amount().equals(refund.amount()) && one.fitsDayOf(refund));
         if (!known(refund, recorded.pair(refund.amount(), erased))) {
-            String advice = ". If another file has the donation, import that file and then this one again";
+            String advice =
+                    ". If another file has the donation, import that file and then this one again. " + FEES_HINT;
             unmatched(refund, "no earlier donation of this donor and source has that much left" + advice);
             plan.orphans.add(placeOf(refund));
         }
