@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Asks for the columns that a file lacks, and suggests others by their names and their first cells.
-/// If columns compete for a role with equal evidence, it suggests none. It never suggests an amount.
+/// Asks for the columns that a file lacks, and lists others by their headings and their first cells.
+/// If columns compete for a role with equal evidence, it suggests none. It suggests a donor only by its heading,
+/// and never an amount.
 final class MissingColumns {
 
     private static final int CHOICES_MAX = 8;
@@ -72,14 +73,22 @@ final class MissingColumns {
                                 !Vocabulary.TYPE.has(header.name(place)) && !Vocabulary.STATUS.has(header.name(place)))
                         .toList())
                 .toList();
-        boolean isEvident =
-                answers.isEmpty() ? agree(shape, strongest(byEvidence)) : agree(shape, first) && agree(shape, last);
+        boolean isEvident = answers.isEmpty()
+                ? isEvidentDonor(shape, strongest(byEvidence))
+                : agree(shape, first) && agree(shape, last);
         answers.addAll(answers(shape, "donor", byEvidence.stream().flatMap(List::stream)));
-        boolean hasColumn = !answers.isEmpty();
         if (offersAnonymous) {
             answers.add(Answer.of("the file names no donors", "anonymous", "all"));
         }
-        return Question.of(file, "donor", text, answers, isEvident && hasColumn);
+        return Question.of(file, "donor", text, answers, isEvident);
+    }
+
+    /// Cells alone are no evidence: the purpose of a gift looks like a name.
+    private static boolean isEvidentDonor(Shape shape, List<Integer> places) {
+        return agree(shape, places)
+                && places.stream()
+                        .map(shape.header()::name)
+                        .anyMatch(name -> Vocabulary.DONOR.has(name) || Vocabulary.DONOR_ELSE.has(name));
     }
 
     private static List<Integer> strongest(List<List<Integer>> byEvidence) {

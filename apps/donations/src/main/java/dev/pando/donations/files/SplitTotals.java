@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import org.joda.money.Money;
 
 /// Sums the donations by the values of an unread column. If it has only two or three, it may tell income from
-/// expenses, in words that only the user can read.
+/// expenses, in words that only the user can read. A column in which no value repeats, such as the dates of a
+/// short file, would only list the rows again.
 final class SplitTotals {
 
     private static final int VALUES_MAX = 3;
@@ -18,6 +19,8 @@ final class SplitTotals {
     private final String name;
     private final int place;
     private final Map<String, Counter> byValue = new LinkedHashMap<>();
+    private long lastLine;
+    private boolean hasRepeatedValue;
 
     SplitTotals(Header header, int place) {
         this.name = header.name(place);
@@ -26,13 +29,18 @@ final class SplitTotals {
 
     void see(FileItem.Donated donation) {
         if (byValue.size() <= VALUES_MAX) {
-            byValue.computeIfAbsent(PlainText.of(donation.row().cell(place)), _ -> new Counter())
+            FileRow row = donation.row();
+            String value = PlainText.of(row.cell(place));
+            // A row with several amounts has several donations.
+            hasRepeatedValue |= row.line() != lastLine && byValue.containsKey(value);
+            lastLine = row.line();
+            byValue.computeIfAbsent(value, _ -> new Counter())
                     .add(donation.gift().amount());
         }
     }
 
     Optional<String> note() {
-        if (byValue.size() < 2 || byValue.size() > VALUES_MAX) {
+        if (!hasRepeatedValue || byValue.size() < 2 || byValue.size() > VALUES_MAX) {
             return Optional.empty();
         }
         var note = new StringJoiner("; ", "the donations by the column " + name + ": ", "");

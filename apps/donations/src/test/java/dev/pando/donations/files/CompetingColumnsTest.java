@@ -56,6 +56,37 @@ final class CompetingColumnsTest {
         assertThat(file.answered(Readings.EUR, "donor", "amount")).containsExactly("Ada EUR 10.00");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Purpose, Roof fund, false",
+        "Wer, Ada, false",
+        "Payer, Ada, true",
+        "Payer, 1041, true",
+        "Donor ID, D-17, true"
+    })
+    void theOnlyCandidateIsSuggestedAsTheDonorOnlyByItsHeading(String heading, String cell, boolean isSuggested) {
+        Question question = Readings.of(folder, heading + ",amount\n" + cell + ",5.00\n")
+                .questions(Readings.EUR)
+                .getFirst();
+
+        assertThat(question.choices())
+                .extracting(Question.Answer::label)
+                .containsExactly("the column " + heading, "the file names no donors");
+        assertThat(question.suggested().isPresent()).isEqualTo(isSuggested);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"amount = 2", "amount = 2; amount = 3"})
+    void theTotalsAreSplitOnlyByColumnsWhoseValuesRepeat(String amounts) {
+        Readings file = Readings.of(folder, "donor,a,b,Memo,Fund\nAda,5,1,x,roof\nBen,7,2,y,roof\nCy,9,4,z,bells\n");
+
+        assertThat(file.preview(Readings.EUR + amounts).notes())
+                .filteredOn(note -> note.startsWith("the donations by"))
+                .singleElement()
+                .asString()
+                .contains("the column Fund");
+    }
+
     @Test
     void aSparseColumnOfNamesComesBeforeNotes() {
         Readings file = Readings.of(

@@ -225,14 +225,14 @@ class QuestionsTest {
     @Test
     void aHeadingWithAHyphenIsNoAmount() {
         assertThat(file("Vorgangs-ID,Wer,Eingang~1,Ada Byron,5.00")
-                        .preview(EUR + "amount = 3")
+                        .preview(EUR + "donor = 2; amount = 3")
                         .columns())
                 .containsExactly("Vorgangs-ID", "Wer", "Eingang");
     }
 
     @Test
     void accountDetailsAboveAStatementAreNoHeader() {
-        Readings file = file("Bank: A,Branch: B,Owner: C~Date,Label,Debit,Credit~2025-01-02,Ada Byron,,5.00");
+        Readings file = file("Bank: A,Branch: B,Owner: C~Date,Payer,Debit,Credit~2025-01-02,Ada Byron,,5.00");
 
         assertThat(file.answered(EUR, "donor", "amount", "time-column"))
                 .containsExactly("Ada Byron EUR 5.00 2025-01-02");
