@@ -13,18 +13,22 @@ import java.util.Optional;
 /// @param range empty if there was only one sample, or the run did not record it
 /// @param samples how many rounds, turns or messages the median is taken of
 /// @param throughput the details of a server under full load
+/// @param losses the failed calls and lost states of a rolling restart
 record Figure(
         Product product,
         Optional<String> version,
         double median,
         Optional<Range> range,
         int samples,
-        Optional<Throughput> throughput) {
+        Optional<Throughput> throughput,
+        Optional<Losses> losses) {
 
     /// One digit more than the pages show.
     private static final MathContext STORED_DIGITS = new MathContext(4);
 
     record Range(double min, double max) {}
+
+    record Losses(int failedCalls, int lostStates) {}
 
     Figure {
         if (!(median > 0) || samples < 1) {
@@ -34,7 +38,7 @@ record Figure(
     }
 
     Figure(Product product, Optional<String> version, double median, Optional<Range> range, int samples) {
-        this(product, version, median, range, samples, Optional.empty());
+        this(product, version, median, range, samples, Optional.empty(), Optional.empty());
     }
 
     static Figure of(Product product, Throughput measured) {
@@ -47,7 +51,11 @@ record Figure(
                 rounded(measured.perSecond()),
                 measured.firstMinute().map(Figure::rounded),
                 new ProcessorTime(rounded(each.jvms()), rounded(each.compilers()), rounded(each.database())));
-        return new Figure(product, version, median, range, samples, Optional.of(stored));
+        return new Figure(product, version, median, range, samples, Optional.of(stored), losses);
+    }
+
+    Figure with(Losses counted) {
+        return new Figure(product, version, median, range, samples, throughput, Optional.of(counted));
     }
 
     static Figure of(Product product, Optional<String> version, Statistics statistics) {

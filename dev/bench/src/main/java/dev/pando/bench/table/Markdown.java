@@ -33,7 +33,8 @@ final class Markdown {
         lines.addAll(List.of("", "The runs:", ""));
         for (Run run : runs) {
             lines.add((runs.indexOf(run) + 1) + ". Pando " + run.version() + ", " + run.day() + ", " + run.machine()
-                    + ": `" + run.command() + "`");
+                    + ": `" + run.command() + "`"
+                    + run.note().map(note -> ". " + note).orElse(""));
         }
         return String.join("\n", lines);
     }
@@ -154,14 +155,24 @@ final class Markdown {
                 .orElse("");
     }
 
-    /// The median with its unit, and the range at the same scale.
+    /// The median with its unit, the range at the same scale, and any losses.
     private static String cell(Unit unit, Figure figure, boolean bold) {
         Scale scale = Scale.of(unit, figure.median());
         String median = value(unit, figure.median());
         String range = figure.range()
                 .map(all -> " (" + scale.number(all.min()) + "–" + scale.number(all.max()) + ")")
                 .orElse(figure.samples() == 1 ? " (once)" : "");
-        return (bold ? "**" + median + "**" : median) + range;
+        return (bold ? "**" + median + "**" : median)
+                + range
+                + figure.losses().map(Markdown::losses).orElse("");
+    }
+
+    private static String losses(Figure.Losses losses) {
+        return "; " + count(losses.failedCalls(), "failed call") + ", " + count(losses.lostStates(), "lost state");
+    }
+
+    private static String count(int count, String noun) {
+        return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 
     private record Scale(int exponent, String suffix) {

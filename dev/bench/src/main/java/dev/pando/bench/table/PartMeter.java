@@ -31,13 +31,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Measures a part with the benchmark that it comes from, and converts that benchmark's report to rows of the table.
-record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
+record PartMeter(Run run, int rounds, Consumer<String> progress) implements Table.Meter {
 
     private static final Pattern VERSION = Pattern.compile("\\d[\\w.-]*");
 
@@ -84,19 +83,18 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
 
     @Override
     public List<Result> measure(Part part) throws Exception {
-        Run run = Run.here("./pando bench table --rounds " + rounds);
         return switch (part) {
-            case LOCAL, SAVINA, CLUSTER, REGISTRY, FAILOVER, GLOBAL -> suite(part, run);
-            case TOPICS -> topics(run);
-            case SERVICE -> service(run);
-            case SCALING -> scaling(run);
-            case RESTART -> restart(run);
-            case SAGAS -> sagas(run);
-            case ENTITIES -> entities(run);
+            case LOCAL, SAVINA, CLUSTER, REGISTRY, FAILOVER, GLOBAL -> suite(part);
+            case TOPICS -> topics();
+            case SERVICE -> service();
+            case SCALING -> scaling();
+            case RESTART -> restart();
+            case SAGAS -> sagas();
+            case ENTITIES -> entities();
         };
     }
 
-    private List<Result> suite(Part part, Run run) throws IOException, InterruptedException {
+    private List<Result> suite(Part part) throws IOException, InterruptedException {
         List<Bench.Trial> trials = SuiteTrials.of(part, rounds);
         int nodes = trials.getFirst().job().work().suite().nodes();
         return results(part, Bench.run(trials, nodes, OptionalInt.empty(), progress), run);
@@ -140,7 +138,7 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
         return Figure.of(Product.PEKKO, version(Column.PEKKO.about()), statistics);
     }
 
-    private List<Result> topics(Run run) throws IOException {
+    private List<Result> topics() throws IOException {
         List<TopicsReport.FanOut> fanOuts =
                 TopicsBench.run(SUBSCRIBERS, 1, false, progress).fanOuts();
         return List.of(new Result(
@@ -154,7 +152,7 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
                 fanOut.medianMillis(), fanOut.bestMillis(), fanOut.worstMillis(), TopicsBench.MEASURED_MESSAGES);
     }
 
-    private List<Result> service(Run run) throws Exception {
+    private List<Result> service() throws Exception {
         ServiceBench.Settings settings = new ServiceBench.Settings(
                 EnumSet.allOf(ServiceBench.Part.class), SERVICE_LOAD, 1, rounds, Optional.empty());
         return results(ServiceBench.run(settings, progress), run);
@@ -184,7 +182,7 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
                 .with(report.medianTurn(server).throughput());
     }
 
-    private List<Result> scaling(Run run) throws Exception {
+    private List<Result> scaling() throws Exception {
         return TemporaryPostgres.use(EntitiesBench.CONNECTIONS_PER_NODE, url -> {
             ScaleOut one = ScaleOut.measure(url, 1, SCALING_WARM_UP, SCALING_TIME, progress);
             ScaleOut two = ScaleOut.measure(url, 2, SCALING_WARM_UP, SCALING_TIME, progress);
@@ -206,38 +204,48 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
                         .toList());
     }
 
-    private List<Result> restart(Run run) throws Exception {
+    private List<Result> restart() throws Exception {
         RestartReport report =
                 RestartBench.run(List.of(RestartBench.Kind.values()), RestartBench.Settings.DEFAULT, progress);
         progress.accept(report.text());
+        return results(report, run);
+    }
+
+    static List<Result> results(RestartReport report, Run run) {
         if (!report.passes()) {
             throw new IllegalStateException("Pando has failed a call or lost a state");
         }
         List<RestartReport.Line> workers = report.of(RestartBench.Kind.WORKERS);
         List<RestartReport.Line> entities = report.of(RestartBench.Kind.ENTITIES);
         return List.of(
-                worstCall(PublishedRow.WORKERS_QUIET, run, workers, RestartReport.Line::quiet),
-                worstCall(PublishedRow.WORKERS_RESTART, run, workers, RestartReport.Line::restart),
-                worstCall(PublishedRow.ENTITIES_QUIET, run, entities, RestartReport.Line::quiet),
-                worstCall(PublishedRow.ENTITIES_RESTART, run, entities, RestartReport.Line::restart));
+                withoutRestart(PublishedRow.WORKERS_QUIET, run, workers),
+                inRestart(PublishedRow.WORKERS_RESTART, run, workers),
+                withoutRestart(PublishedRow.ENTITIES_QUIET, run, entities),
+                inRestart(PublishedRow.ENTITIES_RESTART, run, entities));
     }
 
-    private static Result worstCall(
-            PublishedRow row,
-            Run run,
-            List<RestartReport.Line> lines,
-            Function<RestartReport.Line, RestartReport.Tail> phase) {
-        List<Figure> figures = new ArrayList<>();
-        for (RestartReport.Line line : lines) {
-            Statistics worst =
-                    Statistics.of(row.unit(), List.of(phase.apply(line).worst()));
-            figures.add(line.isPekko() ? pekko(worst) : pando(worst));
-        }
+    private static Result withoutRestart(PublishedRow row, Run run, List<RestartReport.Line> lines) {
+        return new Result(
+                row,
+                run,
+                lines.stream().map(line -> worstCall(line, line.quiet())).toList());
+    }
+
+    private static Result inRestart(PublishedRow row, Run run, List<RestartReport.Line> lines) {
+        List<Figure> figures = lines.stream()
+                .map(line ->
+                        worstCall(line, line.restart()).with(new Figure.Losses(line.failedCalls(), line.lostStates())))
+                .toList();
         return new Result(row, run, figures);
     }
 
+    private static Figure worstCall(RestartReport.Line line, RestartReport.Tail phase) {
+        Statistics worst = Statistics.of(Unit.MILLIS, List.of(phase.worst()));
+        return line.isPekko() ? pekko(worst) : pando(worst);
+    }
+
     /// The table has the sagas of messages, whose figures are in the order of the rows.
-    private List<Result> sagas(Run run) throws Exception {
+    private List<Result> sagas() throws Exception {
         var settings = new EntitiesBench.Settings(
                 List.of(EntitiesBench.Part.SAGAS), 1, ENTITIES_TURNS, SAGAS_TURN, 1, 1, SCALING_WARM_UP);
         EntitiesReport report = TemporaryPostgres.use(
@@ -255,17 +263,17 @@ record PartMeter(int rounds, Consumer<String> progress) implements Table.Meter {
         return results;
     }
 
-    private List<Result> entities(Run run) throws Exception {
+    private List<Result> entities() throws Exception {
         return TemporaryPostgres.use(
                 EntitiesBench.CONNECTIONS_PER_NODE,
                 url -> List.of(
-                        entities(url, EntitiesBench.Part.CHANGES, PublishedRow.ENTITY_CHANGES, run),
-                        entities(url, EntitiesBench.Part.ACTIVATIONS, PublishedRow.ENTITY_ACTIVATIONS, run),
-                        entities(url, EntitiesBench.Part.FAILOVER, PublishedRow.ENTITY_FAILOVER, run)));
+                        entities(url, EntitiesBench.Part.CHANGES, PublishedRow.ENTITY_CHANGES),
+                        entities(url, EntitiesBench.Part.ACTIVATIONS, PublishedRow.ENTITY_ACTIVATIONS),
+                        entities(url, EntitiesBench.Part.FAILOVER, PublishedRow.ENTITY_FAILOVER)));
     }
 
     /// The table has the first figure of each part of that benchmark.
-    private Result entities(String url, EntitiesBench.Part part, PublishedRow row, Run run) throws Exception {
+    private Result entities(String url, EntitiesBench.Part part, PublishedRow row) throws Exception {
         int turns = part == EntitiesBench.Part.FAILOVER ? rounds : ENTITIES_TURNS;
         EntitiesBench.Settings settings =
                 new EntitiesBench.Settings(List.of(part), 1, turns, ENTITIES_TURN, STORED_ENTITIES, 1, SCALING_WARM_UP);

@@ -28,7 +28,7 @@ enum PublishedRow {
     REMOTE_CALL_P99(Part.CLUSTER, Row.RPC1_P99, "remote call, 99th percentile"),
     REMOTE_SEND(Part.CLUSTER, Row.STREAM1, "remote one-way messages, 64 B"),
     REPLICATE(Part.REGISTRY, Row.VISIBLE_1K, "register 1,000 names, until all nodes have them"),
-    WORKER_CALLS(Part.FAILOVER, Row.CALL64, "calls by id, 64 callers"),
+    WORKER_CALLS(Part.FAILOVER, Row.CALL64, "calls to workers by id, 64 callers"),
     KILL_DETECTED(Part.FAILOVER, Row.KILL_NOTICED, "detect a `kill -9`"),
     KILL_RECOVERED(Part.FAILOVER, Row.KILL, "from detection until all 10,000 workers run"),
     GLOBAL_REGISTER(Part.GLOBAL, Row.REGISTER1, "register by majority, 1 caller"),
@@ -56,17 +56,8 @@ enum PublishedRow {
     ENTITY_FAILOVER(Part.ENTITIES, Unit.MILLIS, "from a `kill -9` until all 1,024 shards answer");
 
     /// The rows that the README repeats.
-    static final List<PublishedRow> HEADLINES = List.of(
-            CALL,
-            OUTSIDE_CALL,
-            SERVER_HEAP,
-            REMOTE_CALL,
-            REMOTE_SEND,
-            ENTITY_CHANGES,
-            RING,
-            WORKERS_RESTART,
-            ENTITIES_RESTART,
-            REMOTE_CALL_P99);
+    static final List<PublishedRow> HEADLINES =
+            List.of(CALL, REMOTE_CALL, WORKER_CALLS, WORKERS_RESTART, ENTITIES_RESTART, ENTITY_CHANGES);
 
     private final Part part;
     private final @Nullable Row source;

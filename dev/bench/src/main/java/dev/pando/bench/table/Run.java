@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /// When, where and how a row was measured.
 ///
@@ -16,13 +17,18 @@ import java.util.Objects;
 /// @param date in ISO format, in UTC
 /// @param machine its processors and JDK
 /// @param command that measured the row
-record Run(String version, String date, String machine, String command) {
+/// @param note a correction that was added to the data file afterwards
+record Run(String version, String date, String machine, String command, Optional<String> note) {
 
     private static final Path CPU_INFO = Path.of("/proc/cpuinfo");
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.ENGLISH);
 
     Run {
         var _ = LocalDate.parse(date);
+    }
+
+    Run(String version, String date, String machine, String command) {
+        this(version, date, machine, command, Optional.empty());
     }
 
     /// Today, on this machine.

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /// Measures parts of the published table. It publishes each part as soon as it is measured, so an interrupted run
 /// keeps the finished ones.
@@ -26,7 +27,15 @@ public final class Table {
             throws Exception {
         checkout.render();
         PartMeter.checkPrograms(parts);
-        return measure(checkout, parts, new PartMeter(rounds, progress), progress);
+        return measure(checkout, parts, new PartMeter(Run.here(command(parts, rounds)), rounds, progress), progress);
+    }
+
+    /// The command names its parts, so that the page lists two invocations of one day as two runs.
+    static String command(List<Part> parts, int rounds) {
+        String only = parts.equals(List.of(Part.values()))
+                ? ""
+                : parts.stream().map(Part::toString).collect(Collectors.joining(",", " --only ", ""));
+        return "./pando bench table" + only + " --rounds " + rounds;
     }
 
     static List<Part> measure(Checkout checkout, List<Part> parts, Meter meter, Consumer<String> progress)

@@ -8,6 +8,8 @@ import dev.pando.bench.Report;
 import dev.pando.bench.measure.ProcessorTime;
 import dev.pando.bench.measure.Statistics;
 import dev.pando.bench.measure.Throughput;
+import dev.pando.bench.restart.RestartBench;
+import dev.pando.bench.restart.RestartReport;
 import dev.pando.bench.service.ServiceBench;
 import dev.pando.bench.service.ServiceReport;
 import dev.pando.cli.UsageException;
@@ -18,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +117,39 @@ final class TableTest {
                         () -> PartMeter.results(new ServiceReport("PostgreSQL", rates, starts, List.of("lost")), RUN))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("lost");
+    }
+
+    @Test
+    void aRestartShowsItsFailedCallsAndLostStates() throws IOException {
+        var quiet = new RestartReport.Tail(5, 10);
+        List<RestartReport.Line> lines = Stream.of(RestartBench.Kind.values())
+                .flatMap(kind -> Stream.of(
+                        new RestartReport.Line(kind, "Pando", false, 0, 0, quiet, new RestartReport.Tail(50, 100), 1),
+                        new RestartReport.Line(
+                                kind, "Pekko", true, 1, 3_000, quiet, new RestartReport.Tail(50, 200), 1)))
+                .toList();
+
+        Results stored = Results.parse(new Results(PartMeter.results(new RestartReport(lines), RUN)).text());
+
+        assertThat(Markdown.headlines(stored))
+                .contains("| **100 ms** (once); 0 failed calls, 0 lost states |")
+                .contains("| 200 ms (once); 1 failed call, 3,000 lost states |");
+        assertThat(Markdown.table(stored)).contains("without a restart | **10 ms** (once) | 10 ms (once) |");
+    }
+
+    @Test
+    void theReadmeHasSixRowsAndPandoIsBehindInOne() throws IOException {
+        assertThat(Checkout.around(ROOT).results().rows())
+                .filteredOn(result -> PublishedRow.HEADLINES.contains(result.row()))
+                .hasSize(6)
+                .anyMatch(Result::isBehind);
+    }
+
+    @Test
+    void theCommandOfAPartialRunNamesItsParts() {
+        assertThat(Table.command(List.of(Part.SERVICE, Part.RESTART), 2))
+                .isEqualTo("./pando bench table --only service,restart --rounds 2");
+        assertThat(Table.command(List.of(Part.values()), 3)).isEqualTo("./pando bench table --rounds 3");
     }
 
     @Test
