@@ -78,24 +78,13 @@ class ImportCommandIT {
                     "it records",
                     LIMIT,
                     () -> !terminal.process.isAlive() || database.toFile().length() >= SOME_BYTES);
-            Command.of("kill", signal(), terminal.process.pid()).run();
+            Command.of("kill", Terminal.interruptSignal(), terminal.process.pid())
+                    .run();
             if (terminal.exit() == 0) {
                 return false;
             }
             terminal.shows("Run the same command again to go on");
             return true;
         }
-    }
-
-    /// That of Ctrl-C. The background jobs of a shell ignore it, and so do all processes that they start.
-    private static String signal() throws IOException {
-        Path status = Path.of("/proc/self/status");
-        boolean isHeard = Files.exists(status)
-                && Files.readAllLines(status).stream()
-                        .filter(line -> line.startsWith("SigIgn:"))
-                        .map(line -> Long.parseUnsignedLong(
-                                line.substring("SigIgn:".length()).strip(), 16))
-                        .anyMatch(ignored -> (ignored & 2) == 0);
-        return isHeard ? "-INT" : "-TERM";
     }
 }

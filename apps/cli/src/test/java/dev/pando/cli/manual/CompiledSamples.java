@@ -94,7 +94,8 @@ final class CompiledSamples {
         return Files.writeString(file, source).toString();
     }
 
-    private static String withFreePorts(String source) {
+    /// Replaces each of the ports 7800 to 7809 by a free one, the same at each mention.
+    static String withFreePorts(String source) {
         Map<String, Integer> ports = new HashMap<>();
         return NODE_PORT
                 .matcher(source)

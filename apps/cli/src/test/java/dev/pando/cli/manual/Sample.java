@@ -69,6 +69,7 @@ record Sample(String page, int line, String code, String setup, Optional<String>
             public Node node;
             public Cluster cluster;
             public Topologies topologies;
+            public Topics topics;
             public DistributedSupervisor workers;
             public DataSource dataSource;
             public GlobalRegistry names;

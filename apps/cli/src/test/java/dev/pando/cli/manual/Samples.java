@@ -80,7 +80,7 @@ final class Samples {
         }
     }
 
-    private static List<Block> blocks(Path file, String content) {
+    static List<Block> blocks(Path file, String content) {
         String page = ROOT.relativize(file).toString().replace('\\', '/');
         String text = content.replace("\r\n", "\n");
         return FENCED.matcher(text)

@@ -63,6 +63,18 @@ public final class Terminal implements AutoCloseable {
         return cookie;
     }
 
+    /// The option of `kill` for Ctrl-C. Under a shell's background job, which ignores SIGINT, it is that for SIGTERM.
+    public static String interruptSignal() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        boolean isHeard = Files.exists(status)
+                && Files.readAllLines(status).stream()
+                        .filter(line -> line.startsWith("SigIgn:"))
+                        .map(line -> Long.parseUnsignedLong(
+                                line.substring("SigIgn:".length()).strip(), 16))
+                        .anyMatch(ignored -> (ignored & 2) == 0);
+        return isHeard ? "-INT" : "-TERM";
+    }
+
     private void read() {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
             output.lines().forEach(lines::add);

@@ -1,0 +1,136 @@
+package dev.pando.cli.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.cli.node.Terminal;
+import dev.pando.tools.Command;
+import dev.pando.tools.Poll;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Saves the README's programs and runs its commands. Only the ports, the folder and the JVM's options differ.
+final class ReadmeIT {
+
+    private static final Path ROOT = Path.of("../..");
+    private static final Path README = ROOT.resolve("README.md");
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final String readme = CompiledSamples.withFreePorts(Files.readString(README));
+
+    @TempDir
+    Path folder;
+
+    ReadmeIT() throws IOException {}
+
+    @Test
+    void theEntityKeepsItsScoreBetweenStarts() throws Exception {
+        Command scores = save("Scores").getFirst();
+
+        assertThat(scores.run().assertSuccess().strip()).isEqualTo("1");
+        assertThat(scores.run().assertSuccess().strip()).isEqualTo("2");
+    }
+
+    /// Each signal stops the node that runs the counter at that time.
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs kill")
+    void theWorkerKeepsItsCountWhenEitherTerminalStops() throws Exception {
+        List<Command> commands = save("Counters");
+        assertThat(commands).hasSize(2);
+
+        try (Counters first = start(commands.getFirst(), "first")) {
+            first.awaitCount();
+            try (Counters second = start(commands.getLast(), "second")) {
+                second.awaitCount();
+                first.stop(Terminal.interruptSignal());
+                second.awaitCount();
+                try (Counters restarted = start(commands.getFirst(), "restarted")) {
+                    restarted.awaitCount();
+                    second.stop("-TERM");
+                    restarted.awaitCount();
+                    restarted.stop("-TERM");
+
+                    assertThat(Stream.of(first.counts(), second.counts(), restarted.counts())
+                                    .flatMap(List::stream))
+                            .startsWith(1)
+                            .doesNotHaveDuplicates();
+                }
+            }
+        }
+    }
+
+    /// Saves the program with this main class, and returns the README's commands that run it.
+    private List<Command> save(String name) throws IOException {
+        Sample program = Samples.in(Samples.blocks(README, readme)).stream()
+                .filter(sample -> sample.className().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Files.writeString(folder.resolve(name + ".java"), program.code());
+        return Pattern.compile("java -cp (?<jar>\\S+) (?<arguments>" + name + "\\.java[ \\d]*)")
+                .matcher(readme)
+                .results()
+                .map(this::command)
+                .toList();
+    }
+
+    private Command command(MatchResult printed) {
+        return Command.smallJvm(192)
+                .with(
+                        "-Duser.home=" + folder,
+                        "-cp",
+                        ROOT.resolve(printed.group("jar")).toAbsolutePath())
+                .with(List.of(printed.group("arguments").split(" ", -1)))
+                .in(folder);
+    }
+
+    private Counters start(Command command, String name) throws IOException {
+        Path output = folder.resolve(name + ".out");
+        Path log = folder.resolve(name + ".log");
+        Process process = command.output(Redirect.to(output.toFile()))
+                .errors(Redirect.to(log.toFile()))
+                .start();
+        return new Counters(process, output, log);
+    }
+
+    /// One JVM that runs `Counters.java`.
+    private record Counters(Process process, Path output, Path log) implements AutoCloseable {
+
+        List<Integer> counts() throws IOException {
+            return Files.readAllLines(output).stream().map(Integer::valueOf).toList();
+        }
+
+        /// Waits for the answer to a call that begins after now. The next line may answer an earlier one.
+        void awaitCount() throws IOException {
+            int before = counts().size();
+            Poll.until(output + " grows", TIMEOUT, () -> {
+                assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+                return counts().size() >= before + 2;
+            });
+        }
+
+        void stop(String signal) throws IOException, InterruptedException {
+            Command.of("kill", signal, process.pid()).run().assertSuccess();
+            assertThat(process.waitFor(TIMEOUT)).as(Files.readString(log)).isTrue();
+            assertThat(process.exitValue()).as(Files.readString(log)).isZero();
+        }
+
+        @Override
+        public void close() {
+            process.destroyForcibly()
+                    .onExit()
+                    .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .join();
+        }
+    }
+}
