@@ -58,6 +58,9 @@ import javax.sql.DataSource;
 /// older than a confirmed change, even during a partition or after a long pause of a JVM. Confirmed changes survive a
 /// failover of the database only if its standby is synchronous.
 ///
+/// [#close] hands the entities over to the other nodes, and by default so do SIGTERM and Ctrl-C. After `kill -9`,
+/// the other nodes load the durable ones from the database.
+///
 /// Thread-safe. Transactions, security contexts and thread-locals of the caller do not follow a request.
 public final class Pando implements AutoCloseable {
 

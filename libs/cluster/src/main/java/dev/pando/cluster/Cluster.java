@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
 /// ```java
 /// Node node = Node.start("alpha");
 /// Cluster cluster = Cluster.of(node, ClusterConfig.of("shop").listen("127.0.0.1", 7800));
-/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster.childSpec()));
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster));
 /// cluster.connect("127.0.0.1:7801", Duration.ofSeconds(5));
 /// IO.println(cluster.nodes());
 /// ```

@@ -40,7 +40,8 @@ import java.util.Optional;
 /// Groups of processes that all nodes of a cluster know, as OTP's `pg`.
 ///
 /// ```java
-/// Groups processors = Groups.start(cluster, "donations");
+/// Groups processors = Groups.of(cluster, "donations");
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, processors));
 /// processors.join("us-east", node.spawn(() -> IO.println(Self.receive(String.class))));
 /// processors.broadcast("us-east", "a donation");
 /// ```

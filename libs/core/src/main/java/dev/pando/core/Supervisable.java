@@ -4,7 +4,8 @@ package dev.pando.core;
 ///
 /// ```java
 /// Cluster cluster = Cluster.of(node, ClusterConfig.of("shop"));
-/// DistributedSupervisor workers = DistributedSupervisor.of(cluster, "workers", Placement.consistentHash());
+/// DistributedSupervisor workers = DistributedSupervisor.of(
+///         cluster, "workers", Placement.consistentHash(), id -> ChildSpec.of(id, new Counter()));
 /// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, workers));
 /// ```
 ///

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// ```java
 /// GlobalRegistry names = GlobalRegistry.of(cluster, "names", GlobalConfig.voters("node1", "node2", "node3"));
-/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster.childSpec(), names.childSpec()));
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, names));
 /// names.trans("payouts", Duration.ofSeconds(10), token -> "no other process does this now");
 /// ```
 ///

@@ -53,65 +53,68 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Runs each child once in the cluster, and fails it over to another node when its own node is lost.
+/// Runs each worker once in the cluster, and fails it over to another node when its own node is lost.
 ///
 /// ```java
 /// DistributedSupervisor carts = DistributedSupervisor.of(
 ///         cluster, "carts", Placement.consistentHash(), id -> ChildSpec.of(id, new Counter()));
-/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, carts));
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, carts, topologies));
 /// int sum = carts.router().call("ada", new Counter.Next(), Duration.ofSeconds(10));
 /// ```
 ///
-/// The [Router] starts a child if needed, and tries again while the child moves.
+/// The [Router] starts a worker if needed, and tries again while the worker moves. The API calls a worker a `Child`.
 ///
-/// **A deploy** keeps every child with its state, or halts. A new node compares its types with those of the running
-/// children. If it would lose or misread one, it takes none, logs the line that fixes it, and fails the readiness
-/// check of `HealthChecks.supervisor`.
+/// **Shutdown.** `node.close()`, SIGTERM and Ctrl-C hand the workers over to other nodes, with their states if they
+/// implement [dev.pando.core.Handoff]. After `kill -9`, they start again elsewhere without their states. The last
+/// node loses the states too. Run a service as an [dev.pando.core.Application], so that a signal also stops its
+/// other processes gracefully.
 ///
-/// **Every node** that runs the supervisor has the records of all children. While a child's node lives, that node
-/// alone decides about the child. When the node is lost, the [Placement] chooses another one, which takes the
-/// child over and starts it with `init`. A node that shuts down gracefully hands its children over, with their
-/// state if they implement [dev.pando.core.Handoff].
+/// **A deploy** keeps every worker with its state, or halts. A new node compares its types with those of the running
+/// workers. If it would lose or misread one, it takes none, logs the line that fixes it, and does not get ready.
 ///
-/// **During a partition** each side starts the children of the other side, so there are two copies (split-brain).
+/// **Every node** that runs the supervisor has the records of all workers. While a worker's node lives, that node
+/// alone decides about the worker. When the node is lost, the [Placement] chooses another one, which takes the
+/// worker over and starts it with `init`.
+///
+/// **During a partition** each side starts the workers of the other side, so there are two copies (split-brain).
 /// When the partition heals, one copy stays: the one that was never taken over, or else the older one. The other
-/// copy ends with `NameConflict`. So a child is unique after convergence, not at every moment. Protect effects
+/// copy ends with `NameConflict`. So a worker is unique after convergence, not at every moment. Protect effects
 /// that must not happen twice with an idempotency key. If the surviving copy is a [dev.pando.core.DurableServer],
 /// it is restarted to read the state that the other copy stored.
 ///
-/// **With a [Quorum]**, a node that sees too few voters stops its children. Until it sees enough of them again,
-/// it finds no children, and refuses with `NoQuorum` to start or terminate any. Then it starts those that no
+/// **With a [Quorum]**, a node that sees too few voters stops its workers. Until it sees enough of them again,
+/// it finds no workers, and refuses with `NoQuorum` to start or terminate any. Then it starts those that no
 /// other node has taken over, with their states if they implement [dev.pando.core.Handoff].
 ///
 /// The majority takes over from a crashed or partitioned node only after the quorum's margin, a delay of 10
 /// seconds by default. It takes over at once from a node that shut down gracefully or was restarted. So two copies
-/// of a child run only until the partition is detected. There is one exception: two nodes that both see the
-/// majority, but not each other, may start the same child. One copy stays when they reconnect.
+/// of a worker run only until the partition is detected. There is one exception: two nodes that both see the
+/// majority, but not each other, may start the same worker. One copy stays when they reconnect.
 ///
 /// **With a [scope][SupervisorOptions#scope(String)]**, all this holds for each region, or other value of a label,
 /// on its own.
 ///
-/// **Names.** A child that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the
+/// **Names.** A worker that registers a name while it starts, in a [HordeRegistry] or a `GlobalRegistry`, gets the
 /// name back after a move, a failover or a partition. `register` waits while the holder has exited, is
-/// unreachable, or is another copy of the child. After 2 seconds it throws `NameConflict`, and the start fails.
+/// unreachable, or is another copy of the worker. After 2 seconds it throws `NameConflict`, and the start fails.
 /// That does not count as a crash.
 ///
-/// **Restarts** follow the child's [dev.pando.core.Restart], as with a [Supervisor]:
+/// **Restarts** follow the worker's [dev.pando.core.Restart], as with a [Supervisor]:
 ///
-/// - The loss of its node counts as a failure. So a temporary child ends with its node, unless it can move with
+/// - The loss of its node counts as a failure. So a temporary worker ends with its node, unless it can move with
 ///   its state.
-/// - Crashes are counted for each child. By default, more than 3 in 5 seconds pause the child, in state `CRASHED`:
-///   for 2 seconds, and for up to 10 if that repeats. A permanent child then restarts by itself. Any other child, and
+/// - Crashes are counted for each worker. By default, more than 3 in 5 seconds pause the worker, in state `CRASHED`:
+///   for 2 seconds, and for up to 10 if that repeats. A permanent worker then restarts by itself. Any other worker, and
 ///   each one under passivation, waits for the next [#startOrGet].
 /// - An exit with an external cause is no crash: a lost name, lease, quorum or connection, an unavailable store, a
 ///   replaced durable state, a kill, or a call that failed with `Timeout`, `NoProcess` or `Overloaded`. Neither is a
 ///   restart that fails in `init`. The supervisor retries these without limit, with a back-off of up to 10 seconds,
 ///   or about 1 second while a caller waits.
-/// - A child whose `init` exits with `Normal` at a restart has nothing left to do, and is forgotten.
+/// - A worker whose `init` exits with `Normal` at a restart has nothing left to do, and is forgotten.
 public final class DistributedSupervisor implements Supervisable {
 
     private static final int PAGE = 1000;
-    /// The pause before asking again for a child that has moved. This node learns of the move meanwhile.
+    /// The pause before asking again for a worker that has moved. This node learns of the move meanwhile.
     private static final Duration MOVED_RETRY_DELAY = Duration.ofMillis(1);
     private static final Pid NOBODY = new Pid(new NodeName("nobody", "nowhere.invalid"), 0, 0);
 
@@ -132,7 +135,7 @@ public final class DistributedSupervisor implements Supervisable {
     private final Registry children = new Children();
     private final JoinGate gate;
 
-    /// Whether the routers can reach the children. It also identifies their queues.
+    /// Whether the routers can reach the workers. It also identifies their queues.
     private final BooleanSupplier route;
 
     private DistributedSupervisor(
@@ -167,7 +170,7 @@ public final class DistributedSupervisor implements Supervisable {
         return new Scope(label, value);
     }
 
-    /// The margin is the delay before a failover. If it were shorter, the majority would take over children that
+    /// The margin is the delay before a failover. If it were shorter, the majority would take over workers that
     /// still run.
     private static void requireMargin(Quorum quorum, Duration failureTimeout) {
         Duration needed = quorum.forFailureTimeout(failureTimeout).margin();
@@ -180,8 +183,8 @@ public final class DistributedSupervisor implements Supervisable {
     /// Makes a supervisor. Start it with its [#childSpec]. The supervisors of the same name on all nodes form one
     /// distributed supervisor, and must have the same placement.
     ///
-    /// A new release of your program may change the placement. During the rolling upgrade, a child that several
-    /// nodes ask for at once can run twice for a moment, until one copy stays as after a partition. A child whose
+    /// A new release of your program may change the placement. During the rolling upgrade, a worker that several
+    /// nodes ask for at once can run twice for a moment, until one copy stays as after a partition. A worker whose
     /// node is lost may wait until a caller asks for it.
     ///
     /// @throws IllegalArgumentException when the margin of a [Quorum] is too short for the failure timeout
@@ -196,13 +199,13 @@ public final class DistributedSupervisor implements Supervisable {
         return new DistributedSupervisor(cluster, name, options, Optional.empty());
     }
 
-    /// Makes a supervisor that has the function from a child's id to its spec, and a [#router].
+    /// Makes a supervisor that has the function from a worker's id to its spec, and a [#router].
     ///
-    /// Each start, restart, move and failover uses the function of the node that runs the child. So a deploy can
-    /// change a child's arguments freely. Without the function, a spec is data, and a child keeps its first one.
+    /// Each start, restart, move and failover uses the function of the node that runs the worker. So a deploy can
+    /// change a worker's arguments freely. Without the function, a spec is data, and a worker keeps its first one.
     ///
     /// @param specOf returns a serializable spec with the given id. It runs in the supervisor's process, several
-    ///     times for each child, so it must not block. It makes the specs of all children: use another supervisor
+    ///     times for each worker, so it must not block. It makes the specs of all workers: use another supervisor
     ///     for those that depend on a caller
     /// @since 0.6
     public static DistributedSupervisor of(
@@ -226,7 +229,7 @@ public final class DistributedSupervisor implements Supervisable {
         }));
     }
 
-    /// The router to the children by their ids. It is the same at each call, so its casts keep their order.
+    /// The router to the workers by their ids. It is the same at each call, so its casts keep their order.
     ///
     /// @throws IllegalStateException if the supervisor was made without a function from id to spec
     /// @since 0.6
@@ -249,8 +252,8 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// Runs the supervisor on this node. Put it after the cluster in a supervision tree.
     ///
-    /// `node.close()` and a signal hand the children of all supervisors over before any part of the tree stops. A
-    /// supervisor that stops alone hands over its own. Children that no node has taken in time, see
+    /// `node.close()` and a signal hand the workers of all supervisors over before any part of the tree stops. A
+    /// supervisor that stops alone hands over its own. Workers that no node has taken in time, see
     /// [SupervisorOptions], are stopped, and start again elsewhere.
     @Override
     public ChildSpec childSpec() {
@@ -281,20 +284,20 @@ public final class DistributedSupervisor implements Supervisable {
                 .intensity(0, Duration.ofSeconds(1));
     }
 
-    /// Returns the child with this id, wherever it runs. If it runs nowhere, it is started on the node that the
+    /// Returns the worker with this id, wherever it runs. If it runs nowhere, it is started on the node that the
     /// placement chooses. If that node is lost meanwhile, another one takes its place. Waits at most 5 seconds.
     ///
-    /// When this returns, [#lookup] on this node finds the child, and the loss of a single node does not lose it:
-    /// two nodes have its record, unless this one is alone. If the child's region has nodes in several zones, the
+    /// When this returns, [#lookup] on this node finds the worker, and the loss of a single node does not lose it:
+    /// two nodes have its record, unless this one is alone. If the worker's region has nodes in several zones, the
     /// two are in different zones.
     ///
-    /// If the child is being passivated, this waits for its end and returns a successor. Other nodes learn of a
+    /// If the worker is being passivated, this waits for its end and returns a successor. Other nodes learn of a
     /// passivation some milliseconds late, and any process can end just after this returns: use [Router] for
     /// messages that must not be lost.
     ///
-    /// @throws ExitException if the child could not be started: with the reason for which its `init` failed, with
+    /// @throws ExitException if the worker could not be started: with the reason for which its `init` failed, with
     ///     `NoQuorum`, with `Timeout`, or with `Overloaded` while it is paused because it crashed too often. After
-    ///     a `Timeout` the child may have been started. It is safe to ask again.
+    ///     a `Timeout` the worker may have been started. It is safe to ask again.
     /// @throws dev.pando.core.wire.WireException if the spec cannot be sent, or is too large
     /// @throws IllegalArgumentException if the supervisor has a function from id to spec, which makes another spec
     public Start startOrGet(ChildSpec spec) {
@@ -309,13 +312,13 @@ public final class DistributedSupervisor implements Supervisable {
         }
         if (specOf.filter(function -> !function.apply(spec.id()).equals(spec)).isPresent()) {
             throw new IllegalArgumentException(
-                    "supervisor '" + name() + "' makes the specs of its children itself, and its spec of '" + spec.id()
+                    "supervisor '" + name() + "' makes the specs of its workers itself, and its spec of '" + spec.id()
                             + "' is another one: use its router(), or a supervisor without a function");
         }
         return ensure(serializable(spec), gate.awaitForCall(spec.id(), timeout));
     }
 
-    /// Processes that stop after this supervisor still reach the children, through another node.
+    /// Processes that stop after this supervisor still reach the workers, through another node.
     private Start ensure(ChildSpec spec, Duration timeout) {
         List<Pid> standIns = directory.standIns();
         if (standIns.isEmpty()) {
@@ -336,9 +339,9 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     /// As [#startOrGet(ChildSpec, Duration)], in the scope that has this value of the supervisor's label. For
-    /// another scope than its own, this node sends the spec to a node there, and keeps no record of the child.
+    /// another scope than its own, this node sends the spec to a node there, and keeps no record of the worker.
     ///
-    /// This makes one attempt. [Router#byScope] also retries, and saves the round trip for a child that it knows.
+    /// This makes one attempt. [Router#byScope] also retries, and saves the round trip for a worker that it knows.
     ///
     /// @throws ExitException also with `NoProcess` if no node of the scope is reachable, with `NoConnection` if
     ///     the asked node is lost, and with `NotAccepted` if no connected node has ever seen the value
@@ -376,11 +379,11 @@ public final class DistributedSupervisor implements Supervisable {
         return spec;
     }
 
-    /// Stops a child, wherever it runs, and removes its record. When this returns, [#lookup] on this node does
+    /// Stops a worker, wherever it runs, and removes its record. When this returns, [#lookup] on this node does
     /// not find it, and two nodes know of its end, unless this one is alone. A start at the same time on the
     /// other side of a partition is not undone.
     ///
-    /// @return `false` if there is no such child
+    /// @return `false` if there is no such worker
     /// @throws ExitException with `Timeout` if the end was not confirmed in time, `NoConnection`, or `NoQuorum`
     public boolean terminate(String id, Duration timeout) {
         long deadline = node.host().clock().nanos() + timeout.toNanos();
@@ -406,13 +409,13 @@ public final class DistributedSupervisor implements Supervisable {
         return directory.owner(id).orElse(node.name());
     }
 
-    /// Moves a child to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
+    /// Moves a worker to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
     /// it is stopped, and started with `init`. It stays on that node until a failover, a drain or a redistribution
     /// moves it. If the node has just connected, this waits for its supervisor, for at most half of the timeout.
     ///
-    /// @return `false` if there is no such child, or if the node does not accept it in time. The child then stays
+    /// @return `false` if there is no such worker, or if the node does not accept it in time. The worker then stays
     ///     where it was.
-    /// @throws ExitException if the child's node does not answer in time
+    /// @throws ExitException if the worker's node does not answer in time
     public boolean move(String id, NodeName to, Duration timeout) {
         long deadline = node.host().clock().nanos() + timeout.toNanos();
         Pause.until(node, () -> !isJoining(to, ownerOf(id), timeout.dividedBy(2)), timeout.dividedBy(2));
@@ -430,7 +433,7 @@ public final class DistributedSupervisor implements Supervisable {
         }
     }
 
-    /// Whether a node has just connected, and the owner of a child cannot hand it over there yet.
+    /// Whether a node has just connected, and the owner of a worker cannot hand it over there yet.
     private boolean isJoining(NodeName target, NodeName owner, Duration timeout) {
         boolean isNew = Stream.of(target, owner)
                 .anyMatch(other -> cluster.nodes().contains(other)
@@ -450,16 +453,16 @@ public final class DistributedSupervisor implements Supervisable {
         }
     }
 
-    /// Whether an exit reason passed to a child's `terminate` means that the child continues on another node. That
+    /// Whether an exit reason passed to a worker's `terminate` means that the worker continues on another node. That
     /// is the case after [#move], [#redistribute] and [#drain], and in a graceful shutdown of its node.
     ///
     /// The reason is `Moved` for a [dev.pando.core.Handoff] that keeps its state, and otherwise a shutdown with the
-    /// value `"moved"`. [#terminate] stops a child with a plain `Shutdown`.
+    /// value `"moved"`. [#terminate] stops a worker with a plain `Shutdown`.
     public static boolean isMove(ExitReason reason) {
         return reason instanceof ExitReason.Moved || reason.equals(StopReasons.MOVE);
     }
 
-    /// Moves all children that the placement would put on another node now. Returns how many will move, without
+    /// Moves all workers that the placement would put on another node now. Returns how many will move, without
     /// waiting for them.
     ///
     /// @throws ExitException if a node does not answer in time
@@ -467,7 +470,7 @@ public final class DistributedSupervisor implements Supervisable {
         return redistribute(false, timeout);
     }
 
-    /// How many children [#redistribute] would move.
+    /// How many workers [#redistribute] would move.
     ///
     /// @throws ExitException if a node does not answer in time
     public int misplaced(Duration timeout) {
@@ -494,21 +497,21 @@ public final class DistributedSupervisor implements Supervisable {
                 .orElse(true);
     }
 
-    /// Hands the children of this node over to other nodes, and accepts no more until [#undrain] or a restart of
-    /// the supervisor on this node. Call it before stopping a node, to move its children in advance.
+    /// Hands the workers of this node over to other nodes, and accepts no more until [#undrain] or a restart of
+    /// the supervisor on this node. Call it before stopping a node, to move its workers in advance.
     ///
-    /// A temporary child stays, unless it is a [dev.pando.core.Handoff].
+    /// A temporary worker stays, unless it is a [dev.pando.core.Handoff].
     ///
-    /// @return how many children are left on this node
-    /// @throws ExitException with `Timeout` if the drain takes longer. The children keep moving.
+    /// @return how many workers are left on this node
+    /// @throws ExitException with `Timeout` if the drain takes longer. The workers keep moving.
     public int drain(Duration timeout) {
         return node.call(server, new SupervisorProtocol.Leave(false, Optional.of(timeout)), timeout);
     }
 
-    /// Lets this node take children again after [#drain]. Children that have moved stay where they are, unless
+    /// Lets this node take workers again after [#drain]. Workers that have moved stay where they are, unless
     /// [Redistribution] or [#redistribute] brings them back. Does nothing on a node that is not drained.
     ///
-    /// @throws IllegalStateException while children are still moving, or if a node of release 0.2 or earlier runs
+    /// @throws IllegalStateException while workers are still moving, or if a node of release 0.2 or earlier runs
     ///     this supervisor. Such a node counts this one as drained until the supervisor restarts here
     public void undrain(Duration timeout) {
         node.call(server, new SupervisorProtocol.Undrain(), timeout).ifPresent(refusal -> {
@@ -531,18 +534,18 @@ public final class DistributedSupervisor implements Supervisable {
         node.call(server, new SupervisorProtocol.WaitForQuorum(timeout.toNanos()), timeout);
     }
 
-    /// The running child with this id, as this node knows it. Reads local memory and never waits.
+    /// The running worker with this id, as this node knows it. Reads local memory and never waits.
     public Optional<Pid> lookup(String id) {
         return directory.process(id).filter(pid -> !node.isHere(pid) || node.isAlive(pid));
     }
 
-    /// Sends a [ChildNotice] to a process of this node for each change of a child that this node learns of,
-    /// whichever node the child runs on.
+    /// Sends a [ChildNotice] to a process of this node for each change of a worker that this node learns of,
+    /// whichever node the worker runs on.
     ///
     /// A listener given by name is looked up for each notice, so it can be restarted. A pid is removed when its
-    /// process has ended. When the supervisor is restarted on this node, it sends a notice for every child again.
+    /// process has ended. When the supervisor is restarted on this node, it sends a notice for every worker again.
     ///
-    /// To keep a copy of the children, call this first and read [#children] then. Changes in between are in both.
+    /// To keep a copy of the workers, call this first and read [#children] then. Changes in between are in both.
     ///
     /// @throws IllegalArgumentException if the process is on another node
     public void listen(Address listener) {
@@ -554,23 +557,23 @@ public final class DistributedSupervisor implements Supervisable {
         listeners.remove(listener);
     }
 
-    /// A unique id, for a child that needs no well-known name. Keep it for retries: after a `Timeout`, another
-    /// start with the same id does not start the child twice.
+    /// A unique id, for a worker that needs no well-known name. Keep it for retries: after a `Timeout`, another
+    /// start with the same id does not start the worker twice.
     public String newId() {
         return node.newRef().toString();
     }
 
-    /// The child with this id, as a destination for messages and calls.
+    /// The worker with this id, as a destination for messages and calls.
     public Dest via(String id) {
         return new Via(children, id);
     }
 
-    /// All children in the cluster or scope, as this node knows them.
+    /// All workers in the cluster or scope, as this node knows them.
     public List<Child> children() {
         return directory.children();
     }
 
-    /// How a child came to its node, as this node knows it; empty if there is no such child.
+    /// How a worker came to its node, as this node knows it; empty if there is no such worker.
     public Optional<Arrival> arrival(String id) {
         return directory.arrival(id);
     }
@@ -594,12 +597,12 @@ public final class DistributedSupervisor implements Supervisable {
         return gateways;
     }
 
-    /// The quorum that the children need, if any.
+    /// The quorum that the workers need, if any.
     public Optional<Quorum> quorum() {
         return options.placement().required();
     }
 
-    /// The children of a node, as that node knows them. They are fetched in pages.
+    /// The workers of a node, as that node knows them. They are fetched in pages.
     ///
     /// @throws ExitException if the node does not answer in time
     public List<Child> childrenOn(NodeName owner, Duration timeout) {
@@ -613,7 +616,7 @@ public final class DistributedSupervisor implements Supervisable {
         return children;
     }
 
-    /// The numbers of children by state, as a node knows them.
+    /// The numbers of workers by state, as a node knows them.
     ///
     /// @throws ExitException if the node does not answer in time
     public SupervisorStatus statusOf(NodeName asked, Duration timeout) {
@@ -682,16 +685,16 @@ public final class DistributedSupervisor implements Supervisable {
         }
     }
 
-    /// Looks up children for [Via].
+    /// Looks up workers for [Via].
     private final class Children implements Registry {
         @Override
         public Registration register(Object key, Pid pid, Object value) {
-            throw new UnsupportedOperationException("children are started, not registered; use startOrGet");
+            throw new UnsupportedOperationException("workers are started, not registered; use startOrGet");
         }
 
         @Override
         public void unregister(Object key, Pid pid) {
-            throw new UnsupportedOperationException("children are terminated, not unregistered; use terminate");
+            throw new UnsupportedOperationException("workers are terminated, not unregistered; use terminate");
         }
 
         @Override

@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 /// Sends a request to the process of a key, and starts that process if there is none.
 ///
 /// ```java
-/// Router<String> carts = Router.byKey(workers, customer -> ChildSpec.of(customer, new Counter()));
-/// int sum = carts.call("ada", new Counter.Next(), Duration.ofSeconds(10));
+/// DistributedSupervisor carts = DistributedSupervisor.of(
+///         cluster, "carts", Placement.consistentHash(), id -> ChildSpec.of(id, new Counter()));
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, carts, topologies));
+/// int sum = carts.router().call("ada", new Counter.Next(), Duration.ofSeconds(10));
 /// ```
 ///
 /// A router retries until the caller's timeout. It does so while the process moves, fails over, has just ended or
@@ -76,13 +78,13 @@ public final class Router<K> {
         this.retry = retry;
     }
 
-    /// A router to the children of a supervisor. One attempt takes at most 5 seconds. If the supervisor has a
-    /// scope, these are the children in this node's scope.
+    /// A router to the workers of a supervisor. One attempt takes at most 5 seconds. If the supervisor has a
+    /// scope, these are the workers in this node's scope.
     ///
-    /// A child keeps the spec of its first request through all deploys. Prefer [DistributedSupervisor#router],
+    /// A worker keeps the spec of its first request through all deploys. Prefer [DistributedSupervisor#router],
     /// unless the spec depends on the caller.
     ///
-    /// @param specOf makes the spec of a key's child. Equal keys must have equal ids, and different keys
+    /// @param specOf makes the spec of a key's worker. Equal keys must have equal ids, and different keys
     ///     different ones.
     public static <K> Router<K> byKey(DistributedSupervisor supervisor, Function<K, ChildSpec> specOf) {
         Node node = supervisor.node();
@@ -106,7 +108,7 @@ public final class Router<K> {
                 supervisor.newCastQueues());
     }
 
-    /// A router to the children of a [scoped][SupervisorOptions#scope(String)] supervisor, in all its scopes.
+    /// A router to the workers of a [scoped][SupervisorOptions#scope(String)] supervisor, in all its scopes.
     ///
     /// ```java
     /// Router<String> carts = Router.byScope(
@@ -118,11 +120,11 @@ public final class Router<K> {
     /// takes two round trips. Later ones take one, for the 10,000 keys that the router used last.
     ///
     /// While no node of a key's scope is reachable, the router retries, and a call fails with `NoProcess` at its
-    /// timeout. The child never starts in another scope. If no connected node has ever seen the scope, a call
+    /// timeout. The worker never starts in another scope. If no connected node has ever seen the scope, a call
     /// or cast fails at once with `NotAccepted`, except in the supervisor's first 5 seconds.
     ///
     /// @param scopeOf gives the label's value for a key. It must be the same on all nodes and at all times.
-    /// @param specOf as for [#byKey]
+    /// @param specOf as for [#byKey]. Give the supervisor the same function, so that a deploy can change the specs
     /// @throws IllegalStateException if the supervisor has no scope
     public static <K> Router<K> byScope(
             DistributedSupervisor supervisor, Function<K, String> scopeOf, Function<K, ChildSpec> specOf) {

@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 ///         .redistribution(Redistribution.active(10, Duration.ofSeconds(30)));
 /// ```
 ///
-/// @param placement chooses the node of a child
-/// @param takeOvers decides whether a child of a lost node may be started on another one
-/// @param restarts how often one child may crash within `period`. After one more crash it is paused, in state
+/// @param placement chooses the node of a worker
+/// @param takeOvers decides whether a worker of a lost node may be started on another one
+/// @param restarts how often one worker may crash within `period`. After one more crash it is paused, in state
 ///     [ChildState#CRASHED].
-/// @param backOff how long a failed child waits in state [ChildState#PENDING] before it is started again; each
-///     child has its own back-off
-/// @param redistribution whether running children move when nodes join or leave
-/// @param handOver how long the move of one child may take once the child is suspended. After that it resumes on
+/// @param backOff how long a failed worker waits in state [ChildState#PENDING] before it is started again; each
+///     worker has its own back-off
+/// @param redistribution whether running workers move when nodes join or leave
+/// @param handOver how long the move of one worker may take once the worker is suspended. After that it resumes on
 ///     its old node. When a node stops, `drain` limits this instead.
-/// @param drain how long a stopping node hands over its children before it stops the rest; 0 to hand over none.
+/// @param drain how long a stopping node hands over its workers before it stops the rest; 0 to hand over none.
 ///     The default deadline of the node's shutdown grows with it
-/// @param passivateAfter how long a child may be idle before it is passivated; 0 for never. Each node decides that
-///     for its own children, so nodes may differ here.
+/// @param passivateAfter how long a worker may be idle before it is passivated; 0 for never. Each node decides that
+///     for its own workers, so nodes may differ here.
 /// @param scope the label that divides the supervisor, see [#scope(String)]; empty for one that spans the cluster
 /// @param acceptStateLoss see [#acceptStateLoss(boolean)]
 public record SupervisorOptions(
@@ -129,9 +129,9 @@ public record SupervisorOptions(
         }
     }
 
-    /// The defaults: every take-over is allowed, a child may fail 3 times in 5 seconds and is restarted at once,
+    /// The defaults: every take-over is allowed, a worker may fail 3 times in 5 seconds and is restarted at once,
     /// redistribution is passive, a hand-over may take 5 seconds, and draining a node 20. That is within the 25
-    /// seconds that an [dev.pando.core.Application] has to stop. Children live until they are terminated.
+    /// seconds that an [dev.pando.core.Application] has to stop. Workers live until they are terminated.
     public static SupervisorOptions of(Placement placement) {
         return new SupervisorOptions(
                 placement,
@@ -148,7 +148,7 @@ public record SupervisorOptions(
         return with(draft -> draft.takeOvers = takeOvers);
     }
 
-    /// Pauses a child when it has crashed more than `restarts` times within the period, see [DistributedSupervisor].
+    /// Pauses a worker when it has crashed more than `restarts` times within the period, see [DistributedSupervisor].
     public SupervisorOptions intensity(int restarts, Duration period) {
         return with(draft -> {
             draft.restarts = restarts;
@@ -156,7 +156,7 @@ public record SupervisorOptions(
         });
     }
 
-    /// Lets a failed child wait before it is started again: `min` after the first failure, and longer after each
+    /// Lets a failed worker wait before it is started again: `min` after the first failure, and longer after each
     /// further one, up to `max`.
     public SupervisorOptions backOff(Duration min, Duration max) {
         return with(draft -> draft.backOff = new BackOff(min, max));
@@ -174,32 +174,32 @@ public record SupervisorOptions(
         return with(draft -> draft.drain = drain);
     }
 
-    /// Passivates a child that has been idle for this long, or at most a quarter longer. The child ends, and all
+    /// Passivates a worker that has been idle for this long, or at most a quarter longer. The worker ends, and all
     /// nodes forget it. The next request through [Router], or the next [DistributedSupervisor#startOrGet], starts
-    /// it again. So memory use depends only on the active children.
+    /// it again. So memory use depends only on the active workers.
     ///
     /// ```java
     /// SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash())
     ///         .passivateAfter(Duration.ofMinutes(1));
-    /// DistributedSupervisor carts = DistributedSupervisor.of(cluster, "carts", options);
-    /// Router<String> router = Router.byKey(carts, customer -> ChildSpec.of(customer, new Counter()));
+    /// DistributedSupervisor carts = DistributedSupervisor.of(
+    ///         cluster, "carts", options, id -> ChildSpec.of(id, new Counter()));
     /// ```
     ///
-    /// **The state ends with the child**, even if it implements [dev.pando.core.Handoff]. Store the state in
+    /// **The state ends with the worker**, even if it implements [dev.pando.core.Handoff]. Store the state in
     /// `terminate` at the latest, and load it in `init`. Call `Self.trapExits(true)` in `init`, so that
-    /// `terminate` also runs when the child is stopped for a move or a shutdown. The exit reason is `Normal`. The
-    /// supervisor does not restart the child, whatever its [dev.pando.core.Restart] says.
+    /// `terminate` also runs when the worker is stopped for a move or a shutdown. The exit reason is `Normal`. The
+    /// supervisor does not restart the worker, whatever its [dev.pando.core.Restart] says.
     ///
     /// **Only a [dev.pando.core.GenServer] without pending work is passivated.** Pending work is a message, a
     /// timer, a [dev.pando.core.Self#idleAfter], a deferred reply, a link or monitor of its own, a move or a
-    /// merge. The child also stays while a [Router] has not received an answer and may retry. Callers on nodes of
-    /// Pando 0.1 do not acknowledge answers, so their requests keep the child alive until they time out.
+    /// merge. The worker also stays while a [Router] has not received an answer and may retry. Callers on nodes of
+    /// Pando 0.1 do not acknowledge answers, so their requests keep the worker alive until they time out.
     ///
-    /// After passivation, a call to the child's old pid fails with `NoProcess`, and a cast is lost. The child is
+    /// After passivation, a call to the worker's old pid fails with `NoProcess`, and a cast is lost. The worker is
     /// removed from registries and groups.
     ///
-    /// Nodes of Pando 0.1 support this, but keep the tombstone of each child for 10 minutes. If millions of
-    /// children end, switch passivation on once all nodes have a later release.
+    /// Nodes of Pando 0.1 support this, but keep the tombstone of each worker for 10 minutes. If millions of
+    /// workers end, switch passivation on once all nodes have a later release.
     public SupervisorOptions passivateAfter(Duration passivateAfter) {
         return with(draft -> draft.passivateAfter = passivateAfter);
     }
@@ -208,19 +208,20 @@ public record SupervisorOptions(
     ///
     /// ```java
     /// SupervisorOptions options = SupervisorOptions.of(Placement.consistentHash()).scope("region");
-    /// DistributedSupervisor carts = DistributedSupervisor.of(cluster, "carts", options);
+    /// DistributedSupervisor carts = DistributedSupervisor.of(
+    ///         cluster, "carts", options, id -> ChildSpec.of(id, new Counter()));
     /// ```
     ///
     /// Records, failover, hand-over and quorum stay within a scope. The supervisor sends no id, spec or state of a
-    /// child to another scope, and a partition between scopes starts no second copy. While all nodes of a scope are
-    /// down, its children run nowhere, and their records are lost.
+    /// worker to another scope, and a partition between scopes starts no second copy. While all nodes of a scope
+    /// are down, its workers run nowhere, and their records are lost.
     ///
     /// Each scope has its own ids, and the methods of [DistributedSupervisor] see only the scope of their node.
-    /// [Router#byScope] reaches the children of all scopes. The voters of a [Quorum] must be in the scope, so each
+    /// [Router#byScope] reaches the workers of all scopes. The voters of a [Quorum] must be in the scope, so each
     /// scope names its own.
     ///
     /// All nodes must use the same label. While a node runs the supervisor with another label or with none, the
-    /// supervisor that started later refuses to start children, with `Overloaded`. No child is handed over between
+    /// supervisor that started later refuses to start workers, with `Overloaded`. No worker is handed over between
     /// the two.
     ///
     /// @param label see [dev.pando.cluster.ClusterConfig#label(String, String)]. Each node that runs the supervisor

@@ -11,16 +11,16 @@
 /// - [RegistryStatus]: figures for operators
 ///
 /// Supervisor:
-/// - [DistributedSupervisor]: starts each child once in the cluster, and again elsewhere when its node is lost
+/// - [DistributedSupervisor]: starts each worker once in the cluster, and again elsewhere when its node is lost
 /// - [SupervisorOptions]: everything that can be configured
-/// - [Placement], [Candidate]: on which node a child runs
-/// - [Quorum]: the nodes of which a majority must be reachable for children to run
-/// - [TakeOvers], [Redistribution]: when children change nodes
-/// - [Child], [ChildState], [SupervisorStatus]: what a node knows of the children
-/// - [ChildNotice]: the notice that listeners get when a child changes
+/// - [Placement], [Candidate]: on which node a worker runs
+/// - [Quorum]: the nodes of which a majority must be reachable for workers to run
+/// - [TakeOvers], [Redistribution]: when workers change nodes
+/// - [Child], [ChildState], [SupervisorStatus]: what a node knows of the workers
+/// - [ChildNotice]: the notice that listeners get when a worker changes
 ///
 /// Routers:
-/// - [Router]: sends requests to the child of a key, and starts it if needed
+/// - [Router]: sends requests to the worker of a key, and starts it if needed
 /// - [GroupRouter]: spreads keys over the members of a process group, or over its nearest ones
 ///
 /// The packages in `internal` are no API: they can change with each release.

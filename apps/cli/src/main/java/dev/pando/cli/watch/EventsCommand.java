@@ -20,7 +20,7 @@ import picocli.CommandLine.Spec;
         name = "events",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Prints what has happened in a cluster: nodes that come and go, children that move and why,"
+        description = "Prints what has happened in a cluster: nodes that come and go, workers that move and why,"
                 + " crashes, actions. A node remembers the last 1,000 events.")
 public final class EventsCommand implements Subcommand, Callable<Integer> {
 

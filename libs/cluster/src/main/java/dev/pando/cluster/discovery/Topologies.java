@@ -19,7 +19,7 @@ import java.util.Set;
 ///
 /// ```java
 /// Topologies others = Topologies.of(cluster, Topology.of("here", LocalPorts.of()));
-/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster.childSpec(), others.childSpec()));
+/// node.start(Supervisor.of(Strategy.REST_FOR_ONE, cluster, others));
 /// ```
 ///
 /// Each [Topology] is a process that asks its [DiscoveryStrategy] where nodes listen, periodically.

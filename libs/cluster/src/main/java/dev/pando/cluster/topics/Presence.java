@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// ```java
 /// record Viewer(String name) {}
 ///
-/// Presence<Viewer> viewers = Topics.start(cluster).topic("bids/17", String.class).presence(Viewer.class);
+/// Presence<Viewer> viewers = topics.topic("bids/17", String.class).presence(Viewer.class);
 /// try (Tracked<Viewer> tab = viewers.track("ada", new Viewer("Ada"))) {
 ///     IO.println(viewers.list());
 /// }

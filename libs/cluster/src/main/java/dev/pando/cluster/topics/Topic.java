@@ -9,7 +9,7 @@ import dev.pando.core.Pid;
 /// ```java
 /// record Bid(String bidder, long cents) {}
 ///
-/// Topic<Bid> bids = Topics.start(cluster).topic("bids/17", Bid.class);
+/// Topic<Bid> bids = topics.topic("bids/17", Bid.class);
 /// Subscription subscription = bids.subscribe(bid -> IO.println(bid));
 /// bids.publish(new Bid("ada", 1200));
 /// ```

@@ -22,14 +22,18 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 
-/// A web page that shows a cluster live, and operates it: nodes, processes, children and why they moved, names, groups,
+/// A web page that shows a cluster live, and operates it: nodes, processes, workers and why they moved, names, groups,
 /// voters and events.
 ///
 /// ```java
-/// Console console = Console.of(cluster).supervisor(workers).topologies(topologies);
-/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080)).serve("/console/", console);
+/// HealthChecks health = HealthChecks.of(node).all();
+/// Console console = Console.of(cluster).supervisor(workers).topologies(topologies).health(health);
+/// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("127.0.0.1", 8080))
+///         .health(health)
+///         .serve("/console/", console);
 /// Supervisor service = Supervisor.of(Strategy.REST_FOR_ONE, cluster, workers, topologies);
-/// node.start(Supervisor.of(Strategy.ONE_FOR_ONE, http, console, ChildSpec.of("service", service)));
+/// Supervisor tree = Supervisor.of(Strategy.ONE_FOR_ONE, http, console, ChildSpec.of("service", service));
+/// System.exit(Application.of(node, tree).run());
 /// ```
 ///
 /// The page is then at `http://127.0.0.1:8080/console/`. Run a console on each node: a node without one is shown with

@@ -37,9 +37,9 @@ import org.slf4j.LoggerFactory;
 /// HttpEndpoint http = HttpEndpoint.of(node, new InetSocketAddress("0.0.0.0", 8080))
 ///         .health(HealthChecks.of(node).all())
 ///         .check("disk", () -> Files.isWritable(folder) ? Optional.empty() : Optional.of(folder + " is read-only"));
-/// Supervisor service = Supervisor.of(
-///         Strategy.REST_FOR_ONE, cluster.childSpec(), workers.childSpec(), topologies.childSpec());
-/// node.start(Supervisor.of(Strategy.ONE_FOR_ONE, http.childSpec(), ChildSpec.of("service", service)));
+/// Supervisor service = Supervisor.of(Strategy.REST_FOR_ONE, cluster, workers, topologies);
+/// Supervisor tree = Supervisor.of(Strategy.ONE_FOR_ONE, http, ChildSpec.of("service", service));
+/// System.exit(Application.of(node, tree).run());
 /// ```
 ///
 /// | path | 200 | 503 |
@@ -87,7 +87,7 @@ public final class HttpEndpoint implements Supervisable {
     /// An endpoint with only the [safeguards][HealthChecks#of] as checks, which listens while its [#childSpec] runs. A
     /// node can have one.
     ///
-    /// @param address where to listen. Kubernetes asks at the address of the pod; `0.0.0.0` has it, too
+    /// @param address where to listen. In Kubernetes, use the pod's address or `0.0.0.0`
     /// @throws IllegalArgumentException when the host of the address is unknown
     public static HttpEndpoint of(Node node, InetSocketAddress address) {
         if (address.isUnresolved()) {

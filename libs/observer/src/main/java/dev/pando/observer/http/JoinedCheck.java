@@ -70,7 +70,7 @@ final class JoinedCheck implements ReadinessCheck {
                 .toList();
     }
 
-    /// Places of the answer.
+    /// The discovered addresses that this node is not connected to.
     private static Stream<TopologyStatus.Target> notConnected(TopologyStatus topology) {
         return topology.targets().stream()
                 .filter(target -> !target.connected() && topology.answer().contains(target.endpoint()));

@@ -20,7 +20,7 @@ import org.slf4j.event.Level;
 /// Says whether a node is alive and ready, for an HTTP server of your own. [HttpEndpoint] is one that has both.
 ///
 /// ```java
-/// Probes probes = Probes.start(node, new TreeMap<>(Map.of("cluster", ReadinessCheck.joined(topologies))));
+/// Probes probes = Probes.of(node, HealthChecks.of(node).all());
 /// int status = probes.notReady().isEmpty() ? 200 : 503;
 /// ```
 public final class Probes {
