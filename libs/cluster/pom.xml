@@ -18,6 +18,7 @@
     <pando.module>dev.pando.cluster</pando.module>
     <!-- Certificates of the tests are made with keytool. -->
     <pando.test.jvm>${pando.open} --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</pando.test.jvm>
+    <pando.testkit.sources>${project.build.directory}/generated-test-sources/testkit</pando.testkit.sources>
   </properties>
 
   <dependencies>
@@ -50,6 +51,47 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- The test kit depends on this module, so the tests here compile its FreePorts themselves. -->
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>free-ports</id>
+            <phase>generate-test-sources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${pando.testkit.sources}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../testkit/src/main/java</directory>
+                  <includes>
+                    <include>dev/pando/testkit/FreePorts.java</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>free-ports</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${pando.testkit.sources}</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- Shading needs a jar that has not been shaded yet. -->
         <artifactId>maven-jar-plugin</artifactId>

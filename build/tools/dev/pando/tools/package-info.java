@@ -1,6 +1,6 @@
 /// Test fixtures, compiled into the tests of every module and shipped with none: required programs ([Tools]), test
 /// length ([TestEffort]), processes ([Command], [LoggedProgram]), polling ([Poll]), logs ([Logs]) and SQL ([Jdbc]).
-/// Ports come from `FreePorts` of the test kit.
+/// [Javac] compiles sources. Ports come from `FreePorts` of the test kit.
 @NullMarked
 package dev.pando.tools;
 

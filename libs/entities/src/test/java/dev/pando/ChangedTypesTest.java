@@ -9,6 +9,7 @@ import dev.pando.core.Durability;
 import dev.pando.core.DurableServer;
 import dev.pando.core.Step;
 import dev.pando.core.wire.WireName;
+import dev.pando.tools.Javac;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
+import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -218,16 +220,14 @@ final class ChangedTypesTest {
     }
 
     private ClassLoader compile(List<String> sources) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+        List<JavaFileObject> files = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
             String head = "package p" + i
                     + "; import module java.base; import dev.pando.*; import dev.pando.core.Step; import"
                     + " dev.pando.core.wire.*;";
-            arguments.add(Files.writeString(folder.resolve("Build" + i + ".java"), head + sources.get(i))
-                    .toString());
+            files.add(Javac.source("Build" + i, head + sources.get(i)));
         }
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
-                .isZero();
+        Javac.onTestClassPath().compile(folder, files);
         return new URLClassLoader(new URL[] {folder.toUri().toURL()}, Pando.class.getClassLoader());
     }
 

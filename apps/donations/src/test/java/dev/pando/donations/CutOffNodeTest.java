@@ -13,6 +13,7 @@ import dev.pando.donations.DonationRouter.Route;
 import dev.pando.donations.DonationRouter.Unrouted;
 import dev.pando.horde.Candidate;
 import dev.pando.horde.Placement;
+import dev.pando.postgres.DatabaseProxy;
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Poll;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class CutOffNodeTest {
     private final LedgerServer server = LedgerServer.inMemory();
     private final List<Integer> ports = FreePorts.take(2);
     private final Cookie cookie = Cookie.random();
-    private Wire wire;
+    private DatabaseProxy proxy;
     private Ledger ledger;
     private Ledger cutOff;
     private Node alpha;
@@ -49,16 +50,11 @@ class CutOffNodeTest {
     @BeforeEach
     void start(TestInfo test) throws IOException, InterruptedException {
         boolean isPooled = test.getTags().contains(POOLED);
-        String port = server.config().url().replaceFirst(".*:(\\d+)/.*", "$1");
-        wire = new Wire(Integer.parseInt(port));
+        proxy = new DatabaseProxy(server.config().url());
         LedgerConfig direct = server.config().timeout(DATABASE);
         ledger = Ledger.open(direct);
         cutOff = Ledger.open(new LedgerConfig(
-                direct.url().replace(":" + port + "/", ":" + wire.port() + "/"),
-                direct.user(),
-                direct.password(),
-                direct.connections(),
-                direct.timeout()));
+                proxy.url(), direct.user(), direct.password(), direct.connections(), direct.timeout()));
         alpha = node("alpha", 0, ledger, isPooled);
         beta = node("beta", 1, cutOff, isPooled);
         Poll.until(() -> isReady(alpha) && isReady(beta));
@@ -94,7 +90,7 @@ class CutOffNodeTest {
         beta.close();
         ledger.close();
         cutOff.close();
-        wire.close();
+        proxy.close();
         server.close();
     }
 
@@ -106,7 +102,7 @@ class CutOffNodeTest {
                 .forEach(donation -> assertThat(send(alpha, donation)).isInstanceOf(Receipt.class));
         assertThat(workers(beta)).hasSize(3);
 
-        wire.cut();
+        proxy.disconnect();
 
         donations
                 .subList(0, 6)
@@ -114,7 +110,7 @@ class CutOffNodeTest {
         Poll.until(() -> workers(alpha).size() == 6);
         assertThat(send(beta, donations.get(6))).isInstanceOf(Unrouted.class);
 
-        wire.mend();
+        proxy.heal();
 
         Poll.until(() -> isReady(alpha) && isReady(beta));
         donations
@@ -129,10 +125,10 @@ class CutOffNodeTest {
     void aPooledWorkerGetsTheDonationsOfItsRegionOnlyWhileItReachesTheLedger() throws InterruptedException {
         assertThat(processorOf("before")).isEqualTo(beta.name().toString());
 
-        wire.cut();
+        proxy.disconnect();
         assertThat(processorOf("during")).isEqualTo(alpha.name().toString());
 
-        wire.mend();
+        proxy.heal();
         Poll.until(() -> isReady(alpha) && isReady(beta));
         assertThat(processorOf("after")).isEqualTo(beta.name().toString());
     }

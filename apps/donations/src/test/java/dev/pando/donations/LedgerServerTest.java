@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.pando.postgres.DatabaseProxy;
 import dev.pando.tools.TestEffort;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -214,11 +215,9 @@ class LedgerServerTest {
     @Test
     void onlyTheProcessOfTheServerCanEraseDonorsAndMakeBackups() throws IOException {
         try (var server = H2LedgerServer.at(directory.resolve("ledger"));
-                var wire = new Wire(port(server.config()));
+                var proxy = new DatabaseProxy(server.config().url());
                 var client = Ledger.open(LedgerConfig.of(
-                        "jdbc:h2:tcp://127.0.0.1:" + wire.port() + "/ledger",
-                        server.config().user(),
-                        server.config().password()))) {
+                        proxy.url(), server.config().user(), server.config().password()))) {
             assertThatExceptionOfType(LedgerException.class)
                     .isThrownBy(() -> client.erase("Ada Lovelace"))
                     .withMessageContaining("Not enough rights");

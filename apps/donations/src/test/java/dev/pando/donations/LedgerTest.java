@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.pando.donations.Recording.Duplicate;
 import dev.pando.donations.Recording.Recorded;
+import dev.pando.postgres.DatabaseProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.sql.Connection;
@@ -280,28 +281,26 @@ class LedgerTest {
     @Test
     @Tag("slow")
     void brokenConnectionIsAnErrorAndRecovers() throws IOException {
-        int port =
-                URI.create(server.config().url().substring("jdbc:h2:".length())).getPort();
-        try (var wire = new Wire(port);
-                var wired = Ledger.open(through(wire))) {
-            wired.record(Samples.entry(FIVE));
+        try (var proxy = new DatabaseProxy(server.config().url());
+                var proxied = Ledger.open(through(proxy))) {
+            proxied.record(Samples.entry(FIVE));
 
-            wire.cut();
+            proxy.disconnect();
             assertThatExceptionOfType(LedgerException.class)
-                    .isThrownBy(() -> wired.record(Samples.entry(Samples.donation("d-2", "USD 5.00"))))
-                    .withMessageContainingAll("ledger jdbc:h2:tcp://127.0.0.1:" + wire.port(), "cannot record d-2")
+                    .isThrownBy(() -> proxied.record(Samples.entry(Samples.donation("d-2", "USD 5.00"))))
+                    .withMessageContainingAll("ledger jdbc:h2:tcp://127.0.0.1:" + proxy.port(), "cannot record d-2")
                     .withMessageNotContainingAny(server.config().password(), "\n")
                     .satisfies(e -> assertThat(Throwables.getStackTrace(e)).doesNotContain("Lovelace"));
-            wire.mend();
+            proxy.heal();
 
-            assertThat(wired.record(Samples.entry(Samples.donation("d-2", "USD 5.00"))))
+            assertThat(proxied.record(Samples.entry(Samples.donation("d-2", "USD 5.00"))))
                     .isEqualTo(new Recorded());
         }
     }
 
-    private LedgerConfig through(Wire wire) {
+    private LedgerConfig through(DatabaseProxy proxy) {
         LedgerConfig config = server.config();
-        return LedgerConfig.of("jdbc:h2:tcp://127.0.0.1:" + wire.port() + "/ledger", config.user(), config.password())
+        return LedgerConfig.of(proxy.url(), config.user(), config.password())
                 .connections(1)
                 .timeout(Duration.ofSeconds(2));
     }

@@ -8,6 +8,7 @@ import dev.pando.core.Resources;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.donations.Recording.Recorded;
+import dev.pando.postgres.DatabaseProxy;
 import dev.pando.tools.Jdbc;
 import dev.pando.tools.Poll;
 import java.io.IOException;
@@ -33,7 +34,7 @@ class PooledRecordingTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private LedgerPlace place;
-    private Wire wire;
+    private DatabaseProxy proxy;
     private Ledger ledger;
 
     @BeforeEach
@@ -41,10 +42,8 @@ class PooledRecordingTest {
         place = LedgerPlace.postgres();
         LedgerConfig direct = place.config();
         Ledger.migrate(direct);
-        String port = direct.url().replaceFirst(".*:(\\d+)/.*", "$1");
-        wire = new Wire(Integer.parseInt(port));
-        String url = direct.url().replace(":" + port + "/", ":" + wire.port() + "/");
-        ledger = Ledger.open(new LedgerConfig(url, direct.user(), direct.password(), 1, TIMEOUT));
+        proxy = new DatabaseProxy(direct.url());
+ledger = Ledger.open(new LedgerConfig(proxy.url(), direct.user(), direct.password(), 1, TIMEOUT));
     }
 
     @AfterEach
@@ -53,19 +52,19 @@ class PooledRecordingTest {
             return; // skipped without PostgreSQL
         }
         ledger.close();
-        wire.close();
+        proxy.close();
         place.close();
     }
 
     @Test
     void aNewDonationTakesOneRoundTrip() {
         record(ledger, "first");
-        int before = wire.roundTrips();
+        int before = proxy.roundTrips();
 
         IntStream.range(0, 100).forEach(i -> record(ledger, "key-" + i));
 
         // The pool tests its connection after a pause of the machine.
-        assertThat(wire.roundTrips() - before).isBetween(100, 110);
+        assertThat(proxy.roundTrips() - before).isBetween(100, 110);
     }
 
     @ParameterizedTest
@@ -92,7 +91,7 @@ class PooledRecordingTest {
     @Test
     void aCommitWhoseAnswerIsLostIsRecordedOnceAndIsNoDuplicate() throws SQLException {
         record(ledger, "first");
-        wire.loseNextAnswer();
+        proxy.loseNextAnswer();
 
         assertThat(record(ledger, "second")).isEqualTo(new Recorded());
         assertDonations(2);

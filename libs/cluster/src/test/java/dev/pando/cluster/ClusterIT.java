@@ -307,7 +307,7 @@ class ClusterIT {
 
     @Test
     void aPortThatIsTakenIsNamed() throws Exception {
-        try (var taken = FreePorts.occupy(local.port(0))) {
+        try (var taken = LocalCluster.occupy(local.port(0))) {
             assertThat(taken.isBound()).isTrue();
             assertThatThrownBy(() -> Cluster.join(local.node("a"), local.config(0)))
                     .isInstanceOf(ExitException.class)
@@ -315,7 +315,7 @@ class ClusterIT {
                     .hasMessageNotContaining("cookie");
         }
         int detector = local.port(1) + EngineConfig.DETECTOR_OFFSET;
-        try (var taken = FreePorts.occupy(detector)) {
+        try (var taken = LocalCluster.occupy(detector)) {
             assertThat(taken.isBound()).isTrue();
             assertThatThrownBy(() -> Cluster.join(local.node("b"), local.config(1)))
                     .isInstanceOf(ExitException.class)

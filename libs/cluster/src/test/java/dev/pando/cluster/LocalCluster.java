@@ -9,6 +9,10 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Protocols;
+import dev.pando.testkit.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,6 +36,11 @@ public final class LocalCluster implements AutoCloseable {
 
     public int port(int index) {
         return ports.get(index);
+    }
+
+    /// Holds a port until the socket is closed.
+    public static ServerSocket occupy(int port) throws IOException {
+        return new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
     }
 
     /// Every node knows all others' ports.

@@ -1,7 +1,7 @@
 package dev.pando.horde;
 
+import dev.pando.tools.Javac;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,9 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 
 /// The sources of this build with a field more in each record that nodes tell each other, those of
 /// the library and those of an application: what the next release of both may be.
@@ -46,17 +43,8 @@ final class NextBuild {
             Files.writeString(sources.resolve(source.getFileName()), records.replaceAll(NextBuild::withField));
         }
         Path classes = Files.createDirectories(folder.resolve("classes"));
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        StringWriter problems = new StringWriter();
-        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
-                Stream<Path> written = Files.list(sources)) {
-            List<String> options =
-                    List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString());
-            if (!compiler.getTask(
-                            problems, files, null, options, null, files.getJavaFileObjectsFromPaths(written.toList()))
-                    .call()) {
-                throw new AssertionError(problems.toString());
-            }
+        try (Stream<Path> written = Files.list(sources)) {
+            Javac.onTestClassPath().compileFiles(classes, written.toList());
         }
         return classes;
     }

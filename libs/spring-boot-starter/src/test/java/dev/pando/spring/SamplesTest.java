@@ -2,7 +2,7 @@ package dev.pando.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
+import dev.pando.tools.Javac;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,12 +70,9 @@ final class SamplesTest {
             source.append("class Sample%d {%n%s}%n".formatted(i, samples.get(i)));
         }
         Path file = Files.writeString(folder.resolve("Guide.java"), source.append('}'));
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-
-        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none", file.toString());
 
         assertThat(samples).hasSizeGreaterThan(8);
-        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        Javac.onTestClassPath().compileFiles(folder, List.of(file));
     }
 
     @ParameterizedTest

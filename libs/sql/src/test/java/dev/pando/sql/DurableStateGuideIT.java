@@ -3,12 +3,11 @@ package dev.pando.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.tools.Command;
+import dev.pando.tools.Javac;
 import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,17 +41,15 @@ final class DurableStateGuideIT {
     }
 
     private void compile(String page) throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("-cp", classPath(), "-d", folder.toString()));
+        List<Path> sources = new ArrayList<>();
         Matcher samples = SAMPLE.matcher(Files.readString(Path.of("../../docs/guide", page)));
         while (samples.find()) {
             Matcher type = TYPE.matcher(samples.group(1));
             assertThat(type.find()).as(samples.group(1)).isTrue();
             Path source = folder.resolve(type.group(1) + ".java");
-            arguments.add(Files.writeString(source, samples.group(1)).toString());
+            sources.add(Files.writeString(source, samples.group(1)));
         }
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
-        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+        Javac.onTestClassPath().compileFiles(folder, sources);
     }
 
     private static String classPath() {

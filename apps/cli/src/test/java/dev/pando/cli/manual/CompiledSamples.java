@@ -1,13 +1,11 @@
 package dev.pando.cli.manual;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Command;
+import dev.pando.tools.Javac;
 import dev.pando.tools.Tools;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -22,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import javax.tools.ToolProvider;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
 
@@ -39,8 +36,8 @@ final class CompiledSamples {
     CompiledSamples(List<Sample> samples, Path folder) throws IOException {
         this.folder = folder;
         this.classes = folder.resolve("classes");
-        List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH, "-d", classes.toString()));
-        arguments.add(write("given", "Given", Sample.GIVEN));
+        List<Path> sources = new ArrayList<>();
+        sources.add(write("given", "Given", Sample.GIVEN));
         Set<String> taken = new HashSet<>();
         for (Sample sample : samples.reversed()) {
             String packageName = sample.pagePackage();
@@ -49,13 +46,11 @@ final class CompiledSamples {
                 packageName += "_" + sample.line();
             }
             String source = sample.source(packageName);
-            arguments.add(write(
+            sources.add(write(
                     packageName, sample.className(), sample.output().isPresent() ? withFreePorts(source) : source));
             classNames.put(sample, packageName + "." + sample.className());
         }
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
-        assertThat(status).as(errors.toString(UTF_8)).isZero();
+        Javac.onTestClassPath().compileFiles(classes, sources);
     }
 
     /// Runs a program in an empty folder, which is also its home, and returns its standard output.
@@ -89,9 +84,9 @@ final class CompiledSamples {
         return Objects.requireNonNull(classNames.get(sample));
     }
 
-    private String write(String packageName, String className, String source) throws IOException {
+    private Path write(String packageName, String className, String source) throws IOException {
         Path file = Files.createDirectories(folder.resolve(packageName)).resolve(className + ".java");
-        return Files.writeString(file, source).toString();
+        return Files.writeString(file, source);
     }
 
     /// Replaces each of the ports 7800 to 7809 by a free one, the same at each mention.

@@ -6,15 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.pando.donations.Ledger;
 import dev.pando.donations.LedgerConfig;
 import dev.pando.donations.LedgerPlace;
-import dev.pando.donations.Wire;
 import dev.pando.donations.journal.Journal;
 import dev.pando.donations.journal.JournalConfig;
 import dev.pando.donations.service.TestService.Answer;
 import dev.pando.observer.http.HealthProblem;
 import dev.pando.observer.http.Tokens;
+import dev.pando.postgres.DatabaseProxy;
 import dev.pando.tools.Poll;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -39,7 +38,7 @@ class SplitCentresTest {
     private final Path root;
 
     @AutoClose
-    private final Wire wire;
+    private final DatabaseProxy proxy;
 
     private final LedgerConfig config;
 
@@ -47,10 +46,8 @@ class SplitCentresTest {
         this.root = root;
         LedgerConfig direct = LedgerPlace.postgres().config();
         Ledger.migrate(direct);
-        int port = URI.create(direct.url().substring("jdbc:".length())).getPort();
-        wire = new Wire(port);
-        config = LedgerConfig.of(direct.url().replace(":" + port, ":" + wire.port()), direct.user(), "")
-                .timeout(Duration.ofSeconds(1));
+        proxy = new DatabaseProxy(direct.url());
+        config = LedgerConfig.of(proxy.url(), direct.user(), "").timeout(Duration.ofSeconds(1));
     }
 
     private TestService centre(String name) {
@@ -70,7 +67,7 @@ class SplitCentresTest {
     void aCentreAnswers202InABlackHoleAndRecordsEachDonationOnceAfterTheHeal() throws Exception {
         try (TestService centre = centre("a")) {
             awaitReplay(centre);
-            wire.silence();
+            proxy.silence();
 
             Answer first = centre.donate("key", TestService.json());
             assertThat(state(first)).isEqualTo("202 pending");
@@ -96,7 +93,7 @@ class SplitCentresTest {
             assertThat(centre.meters.get("pando.donations.pending").gauge().value())
                     .isEqualTo(2);
 
-            wire.mend();
+            proxy.heal();
             awaitReplay(centre);
 
             Poll.until(
@@ -115,7 +112,7 @@ class SplitCentresTest {
     @Test
     @Tag("thorough")
     void aHealthyLedgerOnAnotherContinentGives201AndKeepsTheBreakerClosed() throws Exception {
-        wire.delay(Duration.ofMillis(200));
+        proxy.delay(Duration.ofMillis(200));
         // The timeout of `pando serve`, which is shorter than one commit here.
         LedgerConfig distant = config.timeout(Duration.ofSeconds(2));
         try (TestService centre = TestService.start("a", distant, JournalConfig.of(root.resolve("a")), Tokens.none())) {
@@ -132,7 +129,7 @@ class SplitCentresTest {
 
     @Test
     void aKeyWithTwoContentsAtTwoCentresIsKeptAsAConflictUntilItIsSettled() throws Exception {
-        wire.cut();
+        proxy.disconnect();
         String status;
         try (TestService a = centre("a");
                 TestService b = centre("b")) {
@@ -144,7 +141,7 @@ class SplitCentresTest {
             assertThat(a.donate("same", TestService.json()).status()).isEqualTo(202);
             assertThat(b.donate("same", TestService.json()).status()).isEqualTo(202);
         }
-        wire.mend();
+        proxy.heal();
         try (TestService a = centre("a")) {
             awaitReplay(a);
             try (TestService b = centre("b")) {
@@ -176,7 +173,7 @@ class SplitCentresTest {
         Path file = Files.writeString(
                 root.resolve("tokens"), "donate shop " + "d".repeat(32) + "\nread reports " + "r".repeat(32));
         var small = new JournalConfig(root.resolve("a"), 1, true, false);
-        wire.cut();
+        proxy.disconnect();
         try (TestService centre = TestService.start("a", config, small, Tokens.ofFile(file, Role.class))) {
             String donate = "Bearer " + "d".repeat(32);
             String read = "Bearer " + "r".repeat(32);
@@ -202,7 +199,7 @@ class SplitCentresTest {
     @Test
     @Tag("thorough")
     void withVotersTheJournalIsReplayedButTakesNothing() throws Exception {
-        wire.cut();
+        proxy.disconnect();
         try (TestService centre = centre("a")) {
             assertThat(centre.donate("earlier", OTHER).status()).isEqualTo(202);
         }
@@ -211,7 +208,7 @@ class SplitCentresTest {
             Poll.until(() -> centre.get("/ready").status() == 503);
             assertThat(centre.donate("later", OTHER).status()).isEqualTo(503);
 
-            wire.mend();
+            proxy.heal();
             awaitReplay(centre);
             assertThat(centre.rows()).isEqualTo(1);
         }

@@ -9,6 +9,7 @@ import dev.pando.bench.measure.Callers;
 import dev.pando.bench.measure.Sql;
 import dev.pando.bench.measure.Waits;
 import dev.pando.core.Step;
+import dev.pando.postgres.DatabaseProxy;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -71,7 +72,7 @@ final class DistantDatabase {
         Sql.execute(url, "create table documents (id int primary key, version bigint not null, body text not null)");
         Sql.execute(url, "insert into listing select " + ids + ", 0");
         Sql.execute(url, "insert into documents select " + ids + ", 0, '" + TEXT + "'");
-        try (var link = new DelayedLink(url, ROUND_TRIP);
+        try (var link = new DatabaseProxy(url, ROUND_TRIP);
                 HikariDataSource ofPando = pool(link);
                 HikariDataSource ofJdbc = pool(link);
                 Pando pando = Pando.start(ofPando, Document.class)) {
@@ -79,7 +80,7 @@ final class DistantDatabase {
         }
     }
 
-    private static HikariDataSource pool(DelayedLink link) {
+    private static HikariDataSource pool(DatabaseProxy link) {
         var pool = new HikariDataSource();
         pool.setJdbcUrl(link.url());
         return pool;

@@ -4,6 +4,7 @@ import dev.pando.bench.child.FarNodes;
 import dev.pando.bench.entities.EntitiesReport.Figure;
 import dev.pando.bench.measure.Callers;
 import dev.pando.bench.measure.Waits;
+import dev.pando.postgres.DatabaseProxy;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,7 +43,7 @@ final class Sagas {
     List<Figure> measure(Schema schema) throws SQLException, IOException, InterruptedException {
         JdbcSaga.createTables(schema.url(), MANY.count());
         List<Figure> figures = new ArrayList<>(measure(schema, "", WARM_UP_ROUNDS_PER_ROUND * settings.rounds()));
-        try (var link = new DelayedLink(schema.database(), ROUND_TRIP)) {
+        try (var link = new DatabaseProxy(schema.database(), ROUND_TRIP)) {
             // The code is compiled by now.
             figures.addAll(measure(new Schema(link.url(), schema.name()), ROUND_TRIP.toMillis() + " ms away, ", 2));
         }

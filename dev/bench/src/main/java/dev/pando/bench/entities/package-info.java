@@ -1,7 +1,7 @@
 /// `pando bench entities`: entities on PostgreSQL. Start with [EntitiesBench].
 ///
 /// - [BesidePekko] measures changes and activations on each [Contender].
-/// - [BesideJdbc] and [DistantDatabase] compare writes with plain JDBC, on loopback and over a [DelayedLink].
+/// - [BesideJdbc] and [DistantDatabase] compare writes with plain JDBC, on loopback and with added latency.
 /// - [Population] fills three nodes with in-memory entities, and lets a fourth join.
 /// - [Failover] kills nodes.
 /// - [PandoNode] is a node in any of them, and [EntityJvm] has the roles of those in other JVMs.

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import dev.pando.tools.Javac;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -184,13 +185,11 @@ final class BreakingChangesTest {
 
     @Test
     void leavesOutInternalPackages(@TempDir Path folder) {
-        Compiler.compile(
-                folder,
-                "",
+        Javac.on("").compile(folder,
                 List.of(
-                        Compiler.source("a/Open", "package a; public class Open {}"),
-                        Compiler.source("a/internal/Machine", "package a.internal; public class Machine {}"),
-                        Compiler.source("a/internal/b/Part", "package a.internal.b; public class Part {}")));
+                        Javac.source("a/Open", "package a; public class Open {}"),
+                        Javac.source("a/internal/Machine", "package a.internal; public class Machine {}"),
+                        Javac.source("a/internal/b/Part", "package a.internal.b; public class Part {}")));
 
         assertThat(ApiReader.read(folder)).containsOnlyKeys("a.Open");
     }
@@ -202,12 +201,12 @@ final class BreakingChangesTest {
     /// All at once: starting the compiler takes longer than compiling.
     private static SortedMap<String, ApiType> compile(Path folder, Function<Change, String> types) {
         List<JavaFileObject> sources = IntStream.range(0, CHANGES.size())
-                .mapToObj(i -> Compiler.source(
+                .mapToObj(i -> Javac.source(
                         "Change" + i,
                         "import java.io.*; import java.util.*; public interface Change" + i + " { "
                                 + types.apply(CHANGES.get(i)) + " }"))
                 .toList();
-        Compiler.compile(folder, "", sources);
+        Javac.on("").compile(folder, sources);
         return ApiReader.read(folder);
     }
 }

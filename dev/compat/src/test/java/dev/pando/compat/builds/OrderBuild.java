@@ -1,8 +1,7 @@
 package dev.pando.compat.builds;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.pando.Pando;
+import dev.pando.tools.Javac;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import javax.tools.ToolProvider;
 
 /// One build of an entity, compiled into a folder, so that a JVM of an earlier release can run it too.
 record OrderBuild(Path classes) {
@@ -46,9 +44,7 @@ record OrderBuild(Path classes) {
         Path source = Files.writeString(
                 classes.resolve("Order.java"),
                 SOURCE.replace("TYPES", types).replace("INIT", init).replace("NEXT", next));
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
-                .isZero();
+        Javac.onTestClassPath().compileFiles(classes, List.of(source));
         return new OrderBuild(classes);
     }
 

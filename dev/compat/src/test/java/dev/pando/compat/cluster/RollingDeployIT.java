@@ -3,10 +3,10 @@ package dev.pando.compat.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.compat.Waits;
-import dev.pando.compat.api.Compiler;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Javac;
 import dev.pando.tools.LoggedProgram;
 import dev.pando.tools.Tools;
 import java.io.File;
@@ -83,7 +83,7 @@ final class RollingDeployIT {
 
     private void compile(String build) throws IOException {
         String source = Files.readString(Path.of("src", "test", "resources", "deploy", build + ".java.txt"));
-        Compiler.compile(folder.resolve(build), CLASS_PATH, List.of(Compiler.source("Account", source)));
+        Javac.on(CLASS_PATH).compile(folder.resolve(build), List.of(Javac.source("Account", source)));
     }
 
     private void rollTo(String build) throws Exception {

@@ -2,6 +2,7 @@ package dev.pando.compat.programs;
 
 import dev.pando.compat.api.Compiler;
 import dev.pando.compat.api.ReleasedApi;
+import dev.pando.tools.Javac;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.File;
 import java.io.IOException;
@@ -35,14 +36,10 @@ final class ProgramsTest {
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .map(URL::getPath)
                 .reduce("", (all, path) -> all + path + File.pathSeparator);
-        try (Stream<Path> files = Files.list(SOURCES);
-                var manager = ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null)) {
+        try (Stream<Path> files = Files.list(SOURCES)) {
             List<Path> programs = files.filter(file -> file.toString().endsWith("Program.java"))
                     .toList();
-            Compiler.compile(
-                    Files.createDirectory(folder.resolve("classes")),
-                    ReleasedApi.classPath(folder) + libraries,
-                    manager.getJavaFileObjectsFromPaths(programs));
+            Javac.on(ReleasedApi.classPath(folder) + libraries).compileFiles(Files.createDirectory(folder.resolve("classes")), programs);
         }
     }
 

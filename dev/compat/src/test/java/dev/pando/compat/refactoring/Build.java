@@ -5,7 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.Entity;
 import dev.pando.Pando;
 import dev.pando.compat.refactoring.Declaration.Role;
-import java.io.ByteArrayOutputStream;
+import dev.pando.core.Step;
+import dev.pando.tools.Javac;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// One compiled build of the application, and the loader of its classes.
 final class Build extends ClassLoader {
 
+    private static final Javac JAVAC = Javac.onLibrariesOf(Entity.class, Step.class, Callbacks.class, Nullable.class);
+
     static final int SHARDS = 4;
 
     /// The [Handlers] make messages and jobs wait by failing them.
@@ -25,7 +28,7 @@ final class Build extends ClassLoader {
     private static final Duration JOB_BACK_OFF = Duration.ofSeconds(2);
 
     private final Schema schema;
-    private final Map<String, ByteArrayOutputStream> classFiles;
+    private final Map<String, byte[]> classFiles;
     private final Binding binding;
     private final Map<Integer, Class<?>> classes = new ConcurrentHashMap<>();
     private final Map<Address, Entity<?, ?>> entities = new ConcurrentHashMap<>();
@@ -43,7 +46,9 @@ final class Build extends ClassLoader {
             Function<Build, ? extends @Nullable Callbacks> callbacks) {
         super("build " + number, Build.class.getClassLoader());
         this.schema = schema;
-        this.classFiles = BuildCompiler.compile(schema, files);
+        this.classFiles = JAVAC.compileInMemory(schema.kinds().stream()
+                .map(kind -> Javac.source(kind.name().simple(), files.apply(kind)))
+                .toList());
         this.binding = new Binding(schema, this::classOf, this);
         this.callbacks = callbacks.apply(this);
     }
@@ -116,11 +121,11 @@ final class Build extends ClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        ByteArrayOutputStream file = classFiles.get(name);
+        byte[] file = classFiles.get(name);
         if (file == null) {
             throw new ClassNotFoundException(name);
         }
-        return defineClass(name, file.toByteArray(), 0, file.size());
+        return defineClass(name, file, 0, file.length);
     }
 
     @Override

@@ -5,7 +5,7 @@
 /// |---|---|
 /// | describe an application's types | `Schema`, `Declaration`, `Member`, `Type` |
 /// | change them, and know whether that is safe | `Refactorings`, `Branches`, `Draft`, `TypeGenerator`, `Change` |
-/// | compile them | `Sources`, `BuildCompiler`, `Build` |
+/// | compile them | `Sources`, `Build` |
 /// | deploy the builds | `History`, `Fleet`, `Platform` |
 /// | write and read values | `Clients`, `Handlers`, `Content`, `ContentGenerator`, `Binding` |
 /// | check them | `Oracle` |

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.ClusterConfig;
 import dev.pando.cluster.Cookie;
-import dev.pando.cluster.FreePorts;
 import dev.pando.cluster.NodeDown;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Supervisor;
+import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Poll;
 import dev.pando.tools.TestEffort;
 import java.io.IOException;
@@ -231,7 +231,10 @@ final class DiscoveryIT {
 
     @Test
     void byPortsOfThisMachine() throws Exception {
-        List<Integer> row = FreePorts.row(NODES);
+        List<Integer> row = Stream.generate(() -> FreePorts.take(NODES))
+                .filter(ports -> ports.getLast() - ports.getFirst() == NODES - 1)
+                .findFirst()
+                .orElseThrow();
         List<Endpoint> places =
                 row.stream().map(port -> new Endpoint("127.0.0.1", port)).toList();
 

@@ -1,6 +1,6 @@
 package dev.pando.cluster.discovery;
 
-import dev.pando.cluster.FreePorts;
+import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Command;
 import dev.pando.tools.Poll;
 import dev.pando.tools.Tools;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.pando.cluster.FreePorts;
 import dev.pando.cluster.discovery.DecodedPacket.Kind;
 import dev.pando.cluster.discovery.DiscoveryStrategy.Seat;
 import dev.pando.core.NodeName;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
+import dev.pando.testkit.FreePorts;
 import dev.pando.tools.Poll;
 import java.io.IOException;
 import java.lang.reflect.Proxy;

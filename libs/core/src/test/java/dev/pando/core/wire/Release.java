@@ -1,29 +1,17 @@
 package dev.pando.core.wire;
 
-import java.io.ByteArrayOutputStream;
-import java.io.OutputStream;
-import java.io.StringWriter;
+import dev.pando.tools.Javac;
 import java.lang.reflect.Constructor;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import javax.tools.FileObject;
-import javax.tools.ForwardingJavaFileManager;
-import javax.tools.JavaCompiler;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.StandardJavaFileManager;
-import javax.tools.ToolProvider;
 
 /// One release of an application: types of package `shop`, compiled from source into a class loader of their own, so
 /// that two releases of a type live side by side as they do in two nodes.
 public final class Release extends ClassLoader {
 
-    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
-    private static final StandardJavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
+    private static final Javac JAVAC = Javac.onTestClassPath();
 
     private final Map<String, byte[]> classes = new LinkedHashMap<>();
     private final Codec codec;
@@ -99,33 +87,6 @@ public final class Release extends ClassLoader {
     }
 
     private static Map<String, byte[]> compile(String source) {
-        Map<String, ByteArrayOutputStream> made = new LinkedHashMap<>();
-        StringWriter problems = new StringWriter();
-        JavaFileManager files = new ForwardingJavaFileManager<>(FILES) {
-            @Override
-            public JavaFileObject getJavaFileForOutput(
-                    Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
-                return new SimpleJavaFileObject(URI.create("memory:///" + name.replace('.', '/')), kind) {
-                    @Override
-                    public OutputStream openOutputStream() {
-                        return made.computeIfAbsent(name, _ -> new ByteArrayOutputStream());
-                    }
-                };
-            }
-        };
-        JavaFileObject file =
-                new SimpleJavaFileObject(URI.create("memory:///shop/Shop.java"), JavaFileObject.Kind.SOURCE) {
-                    @Override
-                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                        return source;
-                    }
-                };
-        if (!COMPILER.getTask(problems, files, null, List.of("-proc:none"), null, List.of(file))
-                .call()) {
-            throw new AssertionError(problems.toString());
-        }
-        Map<String, byte[]> classes = new LinkedHashMap<>();
-        made.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
-        return classes;
+        return JAVAC.compileInMemory(List.of(Javac.source("shop/Shop", source)));
     }
 }

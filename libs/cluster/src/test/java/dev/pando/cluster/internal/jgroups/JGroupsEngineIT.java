@@ -7,7 +7,6 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Echo;
-import dev.pando.cluster.FreePorts;
 import dev.pando.cluster.JGroupsCookieToken;
 import dev.pando.cluster.LocalCluster;
 import dev.pando.cluster.LocalCluster.Party;
@@ -874,7 +873,7 @@ class JGroupsEngineIT {
         local.node("bystander");
         Set<String> before = threads();
         for (int round = 0; round < 3; round++) {
-            try (var taken = FreePorts.occupy(local.port(0) + EngineConfig.DETECTOR_OFFSET)) {
+            try (var taken = LocalCluster.occupy(local.port(0) + EngineConfig.DETECTOR_OFFSET)) {
                 assertThat(taken.isBound()).isTrue();
                 assertThat(failure(() -> local.join(local.config(0), "failing")))
                         .isPresent();
