@@ -32,16 +32,17 @@
     <url>${pando.url}</url>
   </scm>
 
-  <!-- The published libraries. The programs are in a profile below. -->
+  <!-- The published libraries. The programs are in a profile below.
+       Maven starts modules in this order, so those that many others wait for come first. -->
   <modules>
     <module>libs/bom</module>
     <module>libs/core</module>
     <module>libs/sql</module>
     <module>libs/cluster</module>
-    <module>libs/kubernetes</module>
     <module>libs/testkit</module>
     <module>libs/horde</module>
     <module>libs/global</module>
+    <module>libs/kubernetes</module>
     <module>libs/entities</module>
     <module>libs/entities-testkit</module>
     <module>libs/observer</module>
@@ -89,6 +90,8 @@
     <!-- JVMs that run test classes side by side. More than one needs a Maven that runs on the tests' own Java. -->
     <pando.forks>1</pando.forks>
     <pando.waiting.forks>1</pando.waiting.forks>
+    <!-- In the first tier modules run side by side, and a second JVM in each would only repeat the warm-up. -->
+    <pando.unit.forks>1</pando.unit.forks>
     <!-- Tests run one after the other, but for classes that mostly wait and say so: @Execution(CONCURRENT). -->
     <pando.junit>
       junit.jupiter.execution.parallel.enabled=true
@@ -98,7 +101,8 @@
       jqwik.reporting.onlyfailures=true
     </pando.junit>
     <!-- The first tier, as JUnit's tag expressions. CONTRIBUTING.md explains the tiers. -->
-    <pando.excluded.tests>slow | thorough</pando.excluded.tests>
+    <pando.tier>1</pando.tier>
+    <pando.excluded.tests>(slow &amp; !quick) | thorough</pando.excluded.tests>
     <pando.excluded.its>!quick | thorough</pando.excluded.its>
     <!-- Lets Pando schedule processes, and have carriers wait for sockets where there are fewer than four. -->
     <pando.open>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.virtualThreadScheduler.minRunnable=2</pando.open>
@@ -584,7 +588,7 @@
           <configuration>
             <argLine>-Xmx512m -Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${pando.test.speed} ${pando.test.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <forkCount>${pando.forks}</forkCount>
+            <forkCount>${pando.unit.forks}</forkCount>
             <excludedGroups>${pando.excluded.tests}</excludedGroups>
             <properties>
               <configurationParameters>${pando.junit}</configurationParameters>
@@ -875,8 +879,10 @@
         </property>
       </activation>
       <properties>
-        <pando.excluded.tests>!(slow | both-tiers) | thorough</pando.excluded.tests>
+        <pando.tier>2</pando.tier>
+        <pando.excluded.tests>!((slow &amp; !quick) | both-tiers) | thorough</pando.excluded.tests>
         <pando.excluded.its>quick | thorough</pando.excluded.its>
+        <pando.unit.forks>${pando.forks}</pando.unit.forks>
       </properties>
     </profile>
 
@@ -890,6 +896,7 @@
       </activation>
       <properties>
         <pando.excluded.tests>thorough</pando.excluded.tests>
+        <pando.unit.forks>${pando.forks}</pando.unit.forks>
       </properties>
     </profile>
 
@@ -915,9 +922,11 @@
         </property>
       </activation>
       <properties>
+        <pando.tier>3</pando.tier>
         <pando.excluded.tests/>
         <pando.excluded.its/>
         <pando.test.speed/>
+        <pando.unit.forks>${pando.forks}</pando.unit.forks>
       </properties>
     </profile>
 

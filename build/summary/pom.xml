@@ -12,8 +12,8 @@
 
   <artifactId>pando-summary</artifactId>
   <packaging>pom</packaging>
-  <name>Pando, skipped tests</name>
-  <description>Prints at the end of the build which tests have not run</description>
+  <name>Pando, test summary</name>
+  <description>Prints at the end of the build which tests have not run, and which were slow</description>
 
   <!-- The modules on which no other depends, so that this one comes last. -->
   <dependencies>
@@ -56,7 +56,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>skipped-tests</id>
+            <id>test-summary</id>
             <phase>verify</phase>
             <goals>
               <goal>exec</goal>
@@ -64,9 +64,11 @@
             <configuration>
               <executable>${pando.java}</executable>
               <arguments>
-                <argument>dev/pando/summary/SkippedTests.java</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>dev/pando/summary/TestSummary.java</argument>
                 <argument>../..</argument>
                 <argument>${maven.build.timestamp}</argument>
+                <argument>${pando.tier}</argument>
               </arguments>
             </configuration>
           </execution>

@@ -16,6 +16,8 @@
 
   <properties>
     <pando.module>dev.pando.cluster</pando.module>
+    <!-- The other modules wait for this one. -->
+    <pando.unit.forks>${pando.forks}</pando.unit.forks>
     <!-- Certificates of the tests are made with keytool. -->
     <pando.test.jvm>${pando.open} --add-exports java.base/sun.security.tools.keytool=ALL-UNNAMED</pando.test.jvm>
     <pando.testkit.sources>${project.build.directory}/generated-test-sources/testkit</pando.testkit.sources>

@@ -16,6 +16,8 @@
 
   <properties>
     <pando.module>dev.pando.core</pando.module>
+    <!-- The other modules wait for this one. -->
+    <pando.unit.forks>${pando.forks}</pando.unit.forks>
     <!-- Lincheck loads an agent and uses Unsafe; these only say that it may, and keep it from warning of what it
          cannot look into (records and lambdas). -->
     <pando.test.closed>-XX:+EnableDynamicAgentLoading -Xshare:off --sun-misc-unsafe-memory-access=allow -Dlincheck.logLevel=ERROR</pando.test.closed>
@@ -53,9 +55,8 @@
     <profile>
       <id>closed-jdk</id>
       <activation>
-        <!-- Not when somebody asks for a few tests. -->
         <property>
-          <name>!test</name>
+          <name>pando.slow</name>
         </property>
       </activation>
       <build>
@@ -71,6 +72,7 @@
                 </goals>
                 <configuration>
                   <argLine>-Xmx512m -Dfile.encoding=UTF-8 ${pando.test.speed} ${pando.test.closed}</argLine>
+                  <excludedGroups>thorough</excludedGroups>
                   <includes>
                     <include>**/JvmHostTest.java</include>
                     <include>**/StarvationGuardTest.java</include>

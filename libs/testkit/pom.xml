@@ -16,6 +16,8 @@
 
   <properties>
     <pando.module>dev.pando.testkit</pando.module>
+    <!-- The other modules wait for this one. -->
+    <pando.unit.forks>${pando.forks}</pando.unit.forks>
     <!-- Lets the simulator give virtual threads a scheduler; without it, it passes a baton. -->
     <pando.test.jvm>${pando.open}</pando.test.jvm>
   </properties>

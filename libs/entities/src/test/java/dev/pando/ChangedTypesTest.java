@@ -23,13 +23,14 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The verdict of [StoredTypes] on each change in the manual, and the line that it suggests.
+@Tag("slow")
 final class ChangedTypesTest {
 
     private static final String ACCOUNT = """

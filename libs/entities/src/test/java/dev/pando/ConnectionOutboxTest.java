@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// `Pando.outbox`, and the application's transactions beside entities.
 @Timeout(120)
+@Tag("slow")
 final class ConnectionOutboxTest {
 
     private static final Customer ADA = new Customer("ada");
@@ -100,6 +102,7 @@ final class ConnectionOutboxTest {
     }
 
     @Test
+    @Tag("quick")
     void onSqliteATransactionHoldsTheWriteLockFromItsFirstStatementToItsEnd() throws Exception {
         try (var shop = new Shop(Product.SQLITE, folder);
                 Connection connection = shop.begin()) {

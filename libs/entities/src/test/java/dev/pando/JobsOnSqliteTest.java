@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Tag("slow")
 final class JobsOnSqliteTest {
 
     record Subscription(String id) implements Entity<Subscription.Request, Subscription.State> {
@@ -225,7 +226,6 @@ final class JobsOnSqliteTest {
     }
 
     @Test
-    @Tag("slow")
     void aPauseSurvivesARenameAndHoldsTheJobsThatAMigrationGivesToItsClass() {
         try (Pando former = Pando.start(folder, Shop.class)) {
             List.of(Shop.Mail.class, Shop.Fax.class).forEach(former::pauseJobs);

@@ -32,6 +32,7 @@ import org.slf4j.event.Level;
 /// Successive builds start on one real database. Each interface holds one build.
 @Timeout(120)
 @SuppressWarnings("SameNameButDifferent") // successive builds have the same names
+@Tag("slow")
 final class StartCheckTest {
 
     private static final AtomicInteger statesBuilt = new AtomicInteger();
@@ -223,6 +224,7 @@ final class StartCheckTest {
     }
 
     @Test
+    @Tag("quick")
     void aKindThatIsRenamedWithItsTypesIsRefusedAlsoAfterARollback() {
         builder(Note.class).start(folder).close();
         deposit(builder(Note.class, First.Account.class).start(folder));
@@ -233,7 +235,6 @@ final class StartCheckTest {
     }
 
     @Test
-    @Tag("slow")
     void aRenameIsRefusedAfterAProgramWithFewerKindsAndBothRemediesOfASecondProgramWork() {
         deposit(builder(Note.class, First.Account.class).start(folder));
         builder(Note.class).start(folder).close();
@@ -247,7 +248,6 @@ final class StartCheckTest {
     }
 
     @Test
-    @Tag("slow")
     void aFormerBuildRunsAKindThatItsConfigurationStillRetires() {
         deposit(builder(Note.class, First.Account.class).start(folder));
         builder(Note.class).retire("Account").start(folder).close();
@@ -322,7 +322,6 @@ final class StartCheckTest {
     }
 
     @Test
-    @Tag("slow")
     void theCheckNeedsOnlyTheRightToRead() throws Exception {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
         try (var server = PostgresServer.create(

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -19,6 +20,7 @@ import picocli.CommandLine;
 
 /// What users meet before a command runs: the launcher, the image and the help.
 @Timeout(60)
+@Tag("slow")
 class LauncherTest {
 
     @Test

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Backups and restores on each database. `BackupFormatTest` has the rules for the file.
+@Tag("slow")
 class BackupFileTest {
 
     /// A restored ledger has these from its own migration.
@@ -302,6 +304,7 @@ class BackupFileTest {
     }
 
     @Test
+    @Tag("quick")
     void aLedgerOfTheFirstSchemaIsBackedUpAsItIsAndRestoredIntoTheLatest() throws Exception {
         try (LedgerPlace old = LedgerPlace.embedded();
                 LedgerPlace target = LedgerPlace.sqlite()) {

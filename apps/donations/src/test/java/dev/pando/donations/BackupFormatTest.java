@@ -18,6 +18,7 @@ import java.util.zip.GZIPOutputStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Which files a restore reads, and which it refuses.
@@ -70,6 +71,7 @@ class BackupFormatTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void aTruncatedBackupIsRefused() throws IOException {
         byte[] whole = gzip(stored());
         for (int length = 0; length < whole.length; length += length < whole.length - 20 ? 37 : 1) {
@@ -82,6 +84,7 @@ class BackupFormatTest extends FolderFixture {
     }
 
     @Property(tries = 300, seed = "37")
+    @net.jqwik.api.Tag("slow")
     void aBackupWithADamagedByteIsRefused(@ForAll Random random) throws IOException {
         byte[] whole = gzip(stored());
         byte[] damaged = whole.clone();
@@ -113,6 +116,7 @@ class BackupFormatTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void theZipFileOfAFolderIsRestoredUnlessItIsDamaged() throws IOException {
         Path zip = folder.resolve("backup.zip");
         Entry entry = Samples.entry(Samples.donation("first", "EUR 1.25"));

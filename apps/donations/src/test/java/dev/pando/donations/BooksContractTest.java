@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.donations.ImportRecord.State;
 import dev.pando.donations.TotalsQuery.By;
-import dev.pando.tools.Tiers;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -34,13 +33,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Refunds, periods, the history of imports and undo: the same on SQLite, PostgreSQL and H2.
 @Timeout(120)
-@Tag(Tiers.BOTH)
+@Tag("slow")
 @ParameterizedClass
-@MethodSource("dev.pando.donations.LedgerPlace#kindsOfTier")
+@EnumSource(LedgerPlace.Kind.class)
 class BooksContractTest {
 
     private static final String OPTIONS = "currency=EUR region=x time-column=date";

@@ -37,11 +37,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Asks each kind of names the same questions in the same situations. The answers are in
 /// `docs/reference/registries.md`.
+@Tag("slow")
 class DecisionMatrixTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A file that cannot be read is one clear line, which says what to pass.
 @SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
+@Tag("slow")
 class DonationCsvFileTest {
 
     @TempDir

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Imports on a real node, whose workers end at any time.
+@Tag("slow")
 class DonationImportTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -171,7 +172,6 @@ class DonationImportTest {
     }
 
     @Test
-    @Tag("slow")
     void aDonationTimesOutOnlyWhileNoOtherGetsAReceipt() throws InterruptedException {
         try (Node node = Node.start("alpha", DonationProtocols.all())) {
             List<Donation> donations = SampleDonations.stream(8).toList();

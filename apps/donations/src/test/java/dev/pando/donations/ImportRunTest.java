@@ -21,6 +21,7 @@ import net.jqwik.api.lifecycle.BeforeTry;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void theSameFileWithAnyOtherOptionIsNotRecordedTwice() throws Exception {
         String file = "donor,amount,date,no,name\nAda,10.00,2025-01-15,1,A\nAda,10.00,2025-02-15,2,A\n";
         books.importing(UNDATED, file);
@@ -115,6 +117,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"America/New_York", "Europe/Berlin", "Asia/Kathmandu", "Pacific/Auckland"})
+    @Tag("slow")
     void overlappingStatementsAreRecognizedWhenOnlyOneIsReadInATimeZone(String zone) throws Exception {
         books.importing(DATED, HEADER + JANUARY);
 
@@ -131,6 +134,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTC", "Europe/Berlin"})
+    @Tag("slow")
     void equalGiftsOnConsecutiveDaysInOneTimeZoneRaiseNoQuestion(String zone) throws Exception {
         for (String day : List.of("2025-02-01", "2025-01-31", "2025-02-02")) {
             books.importing(DATED + " zone=" + zone, HEADER + "Ada,10.00," + day + "\n");
@@ -177,6 +181,7 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void idsMayRestartUnderAnotherSource() throws Exception {
         books.importing(UNDATED + " id=no source=y24", IDS_2024);
         books.importing(UNDATED + " id=no source=y25", IDS_2025);
@@ -194,6 +199,7 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void idsThatRestartUnderTheSameSourceAreAQuestionThatNamesTheLines() throws Exception {
         books.importing(UNDATED + " id=no", IDS_2024);
 
@@ -217,6 +223,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @CsvSource({"2025-03-01, 10.00", "2025-03-25, 10.00", "2025-02-20, 10.00", "2025-03-25, 5.00"})
+    @Tag("slow")
     void aRefundThatWasEnteredByHandCountsOnceOrIsAQuestion(String day, String part) throws Exception {
         books.importing(DATED, HEADER + "Ada,10.00,2025-01-15\nAda,10.00,2025-02-15\n");
         refundByHand("first", "EUR " + part, day);
@@ -242,6 +249,7 @@ class ImportRunTest extends FolderFixture {
                 "Ben,20.00,2025-01-21;Cy,30.00,2025-01-26",
                 "Ben Ray,20.00,2025-01-20;Cy,30.00,2025-01-25"
             })
+    @Tag("slow")
     void overlappingDownloadsThatDisagreeOnANameOrADayHaveNoSuggestion(String rows) throws Exception {
         books.importing(DATED, HEADER + "Ada,10.00,2025-01-05\nBen,20.00,2025-01-20\nCy,30.00,2025-01-25\n");
 
@@ -275,6 +283,7 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void aRefundWhoseDateHasMovedIsAQuestionAndAFurtherOneIsRecorded() throws Exception {
         String gifts = HEADER + JANUARY + FEBRUARY;
         books.importing(DATED, gifts + "Ben,-5.00,2025-02-01\n");
@@ -288,6 +297,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @CsvSource({"2025-01-20, false", "2025-01-22, false", "2025-01-20, true", "2025-01-22, true"})
+    @Tag("slow")
     void anIdThatAnOverlappingDownloadHasReplacedIsAQuestion(String booked, boolean isNewestFirst) throws Exception {
         String options = DATED + " id=no";
         String start = "no," + HEADER + "T1,Ada,10.00,2025-01-15\n";
@@ -325,6 +335,7 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void aRefundThatIsImportedBeforeItsGiftIsAQuestion() throws Exception {
         String later = HEADER + FEBRUARY + "Ben,-25.00,2025-02-18\n";
 
@@ -372,6 +383,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @CsvSource({"Transaction ID, TX17, 1", "Transaction ID, n/a, 2", "ID, 17, 2"})
+    @Tag("slow")
     void aRepeatedRowCountsOnceOnlyIfItHasATransactionId(String heading, String id, int gifts) throws Exception {
         String row = id + ",2026-01-28,Ann,10,GBP\n";
 
@@ -406,6 +418,7 @@ class ImportRunTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void aCommandOfReleaseThreeContinuesItsImportThoughTheDatesAreNotRead() throws Exception {
         // Without the column of dates, the import is stored as release 0.3 has stored it with that column.
         books.importing(UNDATED, "donor,amount\nAda,10.00\nBen,25.00\n");
@@ -452,6 +465,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"import", "balance"})
+    @Tag("slow")
     void theSameIdAmountAndTimeAreTheSameGiftUnderAnyName(String source) throws Exception {
         books.importing(DATED + " id=no", "no," + HEADER + "ch_00001,Ada,10.00,2025-01-15 10:00:12\n");
 
@@ -489,6 +503,7 @@ class ImportRunTest extends FolderFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"id=no", "overlap=SAME"})
+    @Tag("slow")
     void aLaterDownloadWithAHigherRefundedAmountRecordsTheDifference(String identity) throws Exception {
         String options = UNDATED + " refunded-column=back " + identity;
         for (String back : List.of("10.00", "25.00", "25.00", "10.00")) {
@@ -502,6 +517,7 @@ class ImportRunTest extends FolderFixture {
 
     /// [Books#importing] checks that each result adds up to its files.
     @Property(tries = 3)
+    @net.jqwik.api.Tag("slow")
     void afterAnyOverlappingImportsAndUndosTheLedgerHasWhatTheRemainingFilesHave(@ForAll Random random)
             throws Exception {
         List<List<String>> days = new ArrayList<>();

@@ -20,12 +20,14 @@ import org.joda.money.Money;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// The same on H2 and on PostgreSQL.
+@Tag("slow")
 class LedgerMigrationTest {
 
     private static final Donation FIVE = Samples.donation("d-1", "USD 5.00");

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What the ledger makes of the donations of journals, on each database.
 @Timeout(60)
+@Tag("slow")
 class LedgerReplayTest {
 
     private static final String CLOSED = "alter table donation add constraint closed_period check (amount <> 13)";

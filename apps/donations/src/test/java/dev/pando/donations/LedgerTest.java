@@ -8,7 +8,6 @@ import dev.pando.donations.Recording.Duplicate;
 import dev.pando.donations.Recording.Recorded;
 import dev.pando.postgres.DatabaseProxy;
 import java.io.IOException;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class LedgerTest {
 
     private static final Donation FIVE = Samples.donation("d-1", "USD 5.00");
@@ -279,7 +279,6 @@ class LedgerTest {
     }
 
     @Test
-    @Tag("slow")
     void brokenConnectionIsAnErrorAndRecovers() throws IOException {
         try (var proxy = new DatabaseProxy(server.config().url());
                 var proxied = Ledger.open(through(proxy))) {
@@ -306,7 +305,6 @@ class LedgerTest {
     }
 
     @Test
-    @Tag("slow")
     void ledgerOutOfReachCannotBeOpened() {
         LedgerConfig config = LedgerConfig.of("jdbc:h2:tcp://127.0.0.1:1/ledger", "ada", "secret");
 

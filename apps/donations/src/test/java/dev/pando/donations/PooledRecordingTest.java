@@ -24,11 +24,13 @@ import java.util.stream.IntStream;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Donations that no worker has claimed, and their commit in one round trip to PostgreSQL.
+@Tag("slow")
 class PooledRecordingTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -43,7 +45,7 @@ class PooledRecordingTest {
         LedgerConfig direct = place.config();
         Ledger.migrate(direct);
         proxy = new DatabaseProxy(direct.url());
-ledger = Ledger.open(new LedgerConfig(proxy.url(), direct.user(), direct.password(), 1, TIMEOUT));
+        ledger = Ledger.open(new LedgerConfig(proxy.url(), direct.user(), direct.password(), 1, TIMEOUT));
     }
 
     @AfterEach

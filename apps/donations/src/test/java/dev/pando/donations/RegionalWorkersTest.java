@@ -26,11 +26,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Which node processes a donation, in a cluster with the label `region`.
 @Timeout(60)
+@Tag("slow")
 class RegionalWorkersTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -20,10 +20,12 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.joda.money.Money;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The ledger on a PostgreSQL that others use too, or that fails over.
+@Tag("slow")
 class SharedDatabaseTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.ProgressHandler;
 
 /// The folders and URLs of ledgers on SQLite. `LedgerContractTest` has what all databases promise.
+@Tag("slow")
 final class SqliteLedgerTest {
 
     private static final Entry FIVE = Samples.entry(Samples.donation("d-1", "USD 5.00"));

@@ -29,11 +29,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// What becomes of the workers of donations when nodes are lost or cut off, whoever names and starts them.
+@Tag("slow")
 class WorkersTest {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -150,6 +152,7 @@ class WorkersTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("quick")
     void theWorkersOfALostNodeRunAgainOnOthers(Binding binding) {
         try (SimulatedNodes<Workers> nodes = busy(binding, 1)) {
             awaitOneOfEach(nodes);

@@ -12,9 +12,11 @@ import dev.pando.tools.Poll;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Messages to all members.
+@Tag("slow")
 class GroupBroadcastTest extends GroupsFixture {
 
     private static Pid listener(Party party, BlockingQueue<Object> heard) {

@@ -22,11 +22,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Groups of nodes over real sockets, three in this JVM.
-@Tag("quick")
 class GroupsIT {
 
     private static final Name SERVER = new Name("pando.groups.pg");

@@ -95,6 +95,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aKeyOfAnotherCertificateIsRefused() throws IOException {
         Issued other = ours.issue("other");
         Issued rsa = ours.issue("otherRsa", "-keyalg", "RSA", "-keysize", "2048");
@@ -108,6 +109,7 @@ class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aKeyOfAKindThatIsNotUsedIsNamed() throws IOException {
         Issued pss = ours.issue("pss", "-keyalg", "RSASSA-PSS", "-keysize", "2048");
 
@@ -174,6 +176,7 @@ class TlsTest {
 
     /// As cert-manager and older tools write them.
     @Test
+    @Tag("slow")
     void keysThatDoNotSayOfWhichKindTheyAreAreTaken() throws Exception {
         Path pems = Files.createDirectory(folder.resolve("bare"));
         Tools.need(run("command -v openssl", pems) == 0, "no openssl (Debian: apt-get install openssl)");

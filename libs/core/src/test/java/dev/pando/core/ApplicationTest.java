@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Applications on a machine that can be told to end without ending the tests.
@@ -194,6 +195,7 @@ final class ApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void aBeforeStopThatHangsLeavesTheTreeHalfOfTheTime() {
         CompletableFuture<ApplicationOutcome> ending = run(
                 application(tree(worker("a"))).deadline(Duration.ofSeconds(2)).beforeStop(release::await));
@@ -247,6 +249,7 @@ final class ApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void shutdownNamesAndKillsProcessesLeftAtTheDeadline() {
         CompletableFuture<ApplicationOutcome> ending = run(
                 application(tree(worker("early"), deaf("stuck"), worker("late").restart(TEMPORARY)))
@@ -266,6 +269,7 @@ final class ApplicationTest {
     }
 
     @Test
+    @Tag("slow")
     void anAfterStopThatHangsIsCutAtTheDeadline() {
         CompletableFuture<ApplicationOutcome> ending = run(
                 application(tree(worker("a"))).deadline(Duration.ofSeconds(1)).afterStop(release::await));

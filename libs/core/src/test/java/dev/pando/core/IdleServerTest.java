@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A server that has nothing to do has no thread, and nobody can tell but by counting threads.
+@Tag("slow")
 final class IdleServerTest {
 
     private static final ExitReason FAILED = ExitReason.Other.of("failed");

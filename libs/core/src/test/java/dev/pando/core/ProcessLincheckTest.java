@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What threads do at the same time with a mailbox, the table of processes and a link looks as if done in a row.
+@Tag("slow")
 public final class ProcessLincheckTest {
 
     @Test

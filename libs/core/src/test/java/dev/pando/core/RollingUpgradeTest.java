@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two nodes of two releases of an application, compiled apart: a call goes from one to the other and its answer back.
 ///
 /// Between the releases, fields are added, removed and reordered, in a message, in a record within it and in the
 /// answer; an enum has a new constant in front, and two sealed sets have a new record.
+@Tag("slow")
 final class RollingUpgradeTest {
 
     private static final Name DESK = new Name("desk");

@@ -9,9 +9,11 @@ import dev.pando.core.Registration.Registered;
 import dev.pando.global.internal.VoterServer;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What is promised when the disks of voters fail.
+@Tag("slow")
 class BrokenDiskTest extends CouncilFixture {
 
     private static final Duration LIMIT = Council.LIMIT;

@@ -32,12 +32,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is promised when voters or holders are lost, cut off or stopped.
+@Tag("slow")
 class PartitionedRegistryTest extends CouncilFixture {
 
     private static final Duration LIMIT = Council.LIMIT;

@@ -18,10 +18,12 @@ import dev.pando.testkit.Setup;
 import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A registry with default options and one voter in each of three regions.
+@Tag("slow")
 class RegistryAcrossRegionsTest {
 
     private static SimulatedNodes<GlobalRegistry> start(long seed, int count, Regions regions) {

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What is promised when voters are added and removed while others are lost.
+@Tag("slow")
 class VoterChangeTest extends CouncilFixture {
 
     private static final Duration LIMIT = Council.LIMIT;
@@ -163,6 +165,7 @@ class VoterChangeTest extends CouncilFixture {
     }
 
     @Test
+    @Tag("quick")
     void forceRemoveVotersRefusesAReachableVoter() {
         council = Council.of(3);
         council.leader();

@@ -33,11 +33,13 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A changed build takes over every worker with its state, or does not get ready. `WorkerRefactoringsTest` has the
 /// changes of fields.
+@Tag("slow")
 final class ChangedBuildTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -74,6 +76,7 @@ final class ChangedBuildTest {
     }
 
     @Test
+    @Tag("quick")
     void haltEndsWithTheLastSuchWorker() {
         assertThat(deploy(data(DEFAULTS, WithRenamedField.class))).isPresent();
 
@@ -100,6 +103,7 @@ final class ChangedBuildTest {
     }
 
     @Test
+    @Tag("quick")
     void newcomerIsNotReadyBeforeItHasCompared() {
         image = (node, cluster) -> {
             node.addProtocols(Protocols.of(Room.class));

@@ -26,9 +26,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A value that a node cannot read harms only itself. Only `n2` knows the type [Novel].
+@Tag("slow")
 final class UnreadableValuesTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);

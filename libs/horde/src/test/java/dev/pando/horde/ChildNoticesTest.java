@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Processes that are told what becomes of children.
+@Tag("slow")
 class ChildNoticesTest extends HerdFixture {
 
     private static final Name LISTENER = new Name("listener");

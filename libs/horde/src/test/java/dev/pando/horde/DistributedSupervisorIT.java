@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DistributedSupervisorIT {
@@ -36,6 +37,7 @@ class DistributedSupervisorIT {
     }
 
     @Test
+    @Tag("quick")
     void childrenSpreadOverTheNodesAndOutliveOne() {
         try (Trio trio = new Trio(3, Protocols.of(Counter.class))) {
             List<DistributedSupervisor> supervisors = trio.clusters.stream()

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A drain slows down for a target that falls behind, and not for slow workers or a distant region.
+@Tag("slow")
 final class DrainSpeedTest {
     private static final int WORKERS = 300;
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

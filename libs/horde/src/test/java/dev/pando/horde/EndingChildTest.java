@@ -16,9 +16,11 @@ import dev.pando.testkit.SimulatedNodes;
 import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class EndingChildTest {
 
     private static final ChildSpec SPEC = ChildSpec.of("slow", new SlowToEnd());

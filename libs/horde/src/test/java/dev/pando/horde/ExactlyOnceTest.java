@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class ExactlyOnceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2"})
+    @Tag("slow")
     void aRetryBehindACrowdGetsItsFirstAnswer(String where) {
         String key = wallets.keyOn(where);
         var slow = wallets.begin(() -> router.call(key, new Wallet.AddSlowly(-1, Duration.ofSeconds(6)), TIMEOUT));
@@ -100,6 +102,7 @@ class ExactlyOnceTest {
     }
 
     @Test
+    @Tag("slow")
     void answersLeaveTheStoreAlsoIfTheServerNeverRunsForLong() {
         for (int i = 0; i < 10; i++) {
             wallets.run(() -> {

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `preferring` with an order of regions and a delay. `n1` is in `eu`, `n2` in `us`, and `n3` in `ap`.
+@Tag("slow")
 class FallbackTest {
 
     private static final Duration DELAY = Duration.ofMinutes(1);

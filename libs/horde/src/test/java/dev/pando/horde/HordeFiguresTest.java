@@ -27,6 +27,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 
 /// Figures that Horde was measured by, in simulated time. Its own are in the comments.
+@Tag("slow")
 class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
 
     private static final int CHILDREN = 40;
@@ -128,7 +129,6 @@ class HordeFiguresTest implements Setup<HordeFiguresTest.Horde> {
 
     /// 20 idle nodes of Horde say about 5,000 things a second to each other.
     @SimulatedCluster(nodes = 20, seeds = 1)
-    @Tag("slow")
     void twentyIdleNodesSayFewerThanAHundredThingsASecond(SimulatedNodes<Horde> nodes) {
         start(nodes, 10 * CHILDREN);
         nodes.runFor(Duration.ofSeconds(30));

@@ -26,9 +26,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a registry of three nodes can be asked, and how its values change. Each test has keys of its own.
+@Tag("slow")
 class HordeRegistryQueriesTest {
 
     /// A server that can be told and asked.

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// | H-38 a node that joins moves nothing | [StartOrGetTest] |
 /// | H-45 a cut | [PartitionTest] |
 /// | H-52 a cut, with names | [NamedChildrenTest], [HordeFiguresTest] |
+@Tag("slow")
 class HordeRowsTest extends HerdFixture {
 
     private static final Duration LONG = Duration.ofSeconds(15);

@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
 /// How nodes come to know the same names, and what they go through meanwhile.
+@Tag("slow")
 class HordeSyncTest extends HerdFixture {
 
     /// A type that no node has registered.

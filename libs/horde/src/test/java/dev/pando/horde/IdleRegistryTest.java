@@ -10,10 +10,12 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the servers of a registry tell each other while nothing changes.
+@Tag("slow")
 class IdleRegistryTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Children that implement `Handoff` keep what they have answered for, whatever happens to their nodes but a crash. In
 /// simulated time.
+@Tag("slow")
 class KeptStatesTest {
 
     private static final int CHILDREN = 12;

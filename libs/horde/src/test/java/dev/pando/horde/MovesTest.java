@@ -23,11 +23,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Children that move to another node, by hand, by placement, and because theirs stops.
+@Tag("slow")
 class MovesTest extends HerdFixture {
 
     private static Router<String> router(DistributedSupervisor supervisor) {
@@ -51,6 +53,7 @@ class MovesTest extends HerdFixture {
     // ---- by hand
 
     @Test
+    @Tag("quick")
     void aChildMovesWithItsState() {
         List<DistributedSupervisor> supervisors = supervisors(3, Purse.class);
         DistributedSupervisor first = supervisors.getFirst();
@@ -287,6 +290,7 @@ class MovesTest extends HerdFixture {
     // ---- because a node stops
 
     @Test
+    @Tag("quick")
     void aNodeThatStopsHandsItsChildrenOverWhileTheyAreCalled() {
         List<DistributedSupervisor> supervisors = supervisors(3, Purse.class);
         int children = 300;

@@ -7,11 +7,13 @@ import dev.pando.core.Pid;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Children that take names of their own: two things decide then which copy stays, and they may differ.
+@Tag("slow")
 class NamedChildrenTest {
 
     private static final int CHILDREN = 40;

@@ -20,9 +20,11 @@ import java.util.stream.Collectors;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 
 /// A cluster to which anything may happen, against a model of who holds what. All is drawn from a seed, which a
 /// failure names; when it takes effect is not.
+@Tag("slow")
 class NamesModelTest {
 
     private static final int NODES = 4;

@@ -28,11 +28,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A new node replaces nothing that runs, and the first node of a cluster serves its first call.
+@Tag("slow")
 final class NodeJoinTest {
 
     private final Simulation simulation = Simulation.of(1);

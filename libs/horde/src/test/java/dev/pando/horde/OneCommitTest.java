@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A state and its answers are one transaction, and no answer leaves before it.
+@Tag("slow")
 class OneCommitTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

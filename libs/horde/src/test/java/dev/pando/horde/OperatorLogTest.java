@@ -29,11 +29,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
 /// What somebody reads at night who knows nodes, children and registries, and nothing of how Pando works: three nodes
 /// that use most of it, in simulated time.
+@Tag("slow")
 class OperatorLogTest {
 
     private static final String LOST_STATES = "counts the lost state of";

@@ -33,12 +33,14 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
 
 /// Restarting nodes one by one loses no state and doubles no message, and no worker stays down in silence.
+@Tag("slow")
 final class OrdinaryServersTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

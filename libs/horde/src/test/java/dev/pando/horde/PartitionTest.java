@@ -14,10 +14,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class PartitionTest extends HerdFixture {
 
     private static final int CHILDREN = 120;
@@ -25,6 +27,7 @@ class PartitionTest extends HerdFixture {
     /// The number is that of the nodes on the first side, of four.
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("quick")
     void bothSidesRunAllChildrenAndOneCopyOfEachStays(int size) {
         List<DistributedSupervisor> supervisors = supervisors(4, Worker.class);
         List<Pid> before = Supervisors.start(supervisors, CHILDREN);

@@ -24,11 +24,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// No child of a distributed supervisor ends for good by accident.
+@Tag("slow")
 class PausedChildTest {
 
     /// Sends bad requests until the child is paused, and returns the last process.

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class PlacementTest extends HerdFixture {
 
     /// Children come and go at random; whoever comes is placed with what is known then.
     @Property(tries = 100)
+    @net.jqwik.api.Tag("slow")
     void noNodeHasMoreThanTheBound(@ForAll long seed, @ForAll @IntRange(min = 1, max = 7) int nodes) {
         Random random = new Random(seed);
         double slack = 0.05 + random.nextDouble();
@@ -83,6 +85,7 @@ class PlacementTest extends HerdFixture {
     }
 
     @Test
+    @Tag("slow")
     void childrenThatStartOneAfterTheOtherFillTheNodesEvenly() {
         herd = new Herd(3, Worker.class);
         List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.boundedLoad(0.1), (_, _, _) -> true);
@@ -99,6 +102,7 @@ class PlacementTest extends HerdFixture {
     }
 
     @Test
+    @Tag("slow")
     void theChildrenOfALostNodeFillTheOthersEvenly() {
         herd = new Herd(3, Worker.class);
         List<DistributedSupervisor> supervisors = Supervisors.on(herd, Placement.boundedLoad(0.1), (_, _, _) -> true);
@@ -119,6 +123,7 @@ class PlacementTest extends HerdFixture {
     // ---- by chance
 
     @Property(tries = 200)
+    @net.jqwik.api.Tag("slow")
     void aNodeIsDrawnFromThoseThatAreThere(
             @ForAll String id, @ForAll long draw, @ForAll @IntRange(min = 0, max = 7) int nodes) {
         List<Candidate> candidates =

@@ -16,8 +16,10 @@ import dev.pando.testkit.SimulatedCluster;
 import dev.pando.testkit.SimulatedNodes;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /// A quorum with the default margin, whose voters are in three regions.
+@Tag("slow")
 class QuorumAcrossRegionsTest implements Setup<DistributedSupervisor> {
 
     private static final String ID = "clerk";

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A child that was handed over can move again, also once the tombstone of its former owner has expired.
+@Tag("slow")
 class RepeatedMoveTest {
 
     @ParameterizedTest

@@ -9,9 +9,11 @@ import dev.pando.core.Pid;
 import dev.pando.core.ProcessBody;
 import dev.pando.core.wire.WireException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A spec that is no good harms its caller, and nobody else.
+@Tag("slow")
 class SpecTest extends HerdFixture {
 
     @Test

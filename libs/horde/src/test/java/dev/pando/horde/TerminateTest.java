@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TerminateTest extends HerdFixture {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -97,7 +98,6 @@ class TerminateTest extends HerdFixture {
     }
 
     @Test
-    @Tag("slow")
     void aChildThatIsStillStartingCanBeTerminated() {
         List<DistributedSupervisor> supervisors = supervisors(2, Gate.Guarded.class);
         Callers<Start> callers = new Callers<>();

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a caller was told outlives the node it was told on.
+@Tag("slow")
 class WitnessTest extends HerdFixture {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -59,7 +60,6 @@ class WitnessTest extends HerdFixture {
     }
 
     @Test
-    @Tag("slow")
     void theNextPeerIsAskedWhenOneHangs() {
         List<DistributedSupervisor> supervisors = supervisors(3, Worker.class);
         herd.hold(1, List.of(2));

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What is said when there is no answer: what was asked, where, and what to do.
+@Tag("slow")
 final class FailuresTest extends ApiServerFixture {
 
     private AbstractThrowableAssert<?, ?> failed(Kubernetes strategy) {

@@ -31,11 +31,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The manifests in the examples are what Kubernetes knows, fit each other, and fit the strategy.
+@Tag("slow")
 final class ManifestsTest {
 
     private static final Path FOLDER = Path.of("../..", "examples", "kubernetes");

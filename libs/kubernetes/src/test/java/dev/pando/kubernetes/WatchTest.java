@@ -8,9 +8,11 @@ import static dev.pando.kubernetes.Kubernetes.IpLookupMode.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.cluster.discovery.Discovery;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What the API server tells without being asked.
+@Tag("slow")
 final class WatchTest extends ApiServerFixture {
 
     /// A discovery of pods that has found one, and watches.

@@ -35,12 +35,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /// Monitors of simulated clusters.
+@Tag("slow")
 final class ClusterMonitorTest {
 
     private static final Duration GRACE = Duration.ofSeconds(20);
@@ -111,6 +113,7 @@ final class ClusterMonitorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Tag("quick")
     void aCrashIsReportedByAllOthersAndARestartAsWhatItIs(long seed) {
         try (var nodes = three(seed)) {
             nodes.crash("n3");
@@ -411,6 +414,7 @@ final class ClusterMonitorTest {
     // ---- meters
 
     @Test
+    @Tag("quick")
     void metersSayWhatTheClusterSays() {
         try (var nodes = three(1)) {
             Party party = party(nodes, "n1");

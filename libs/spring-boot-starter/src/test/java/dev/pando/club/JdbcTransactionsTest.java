@@ -12,6 +12,7 @@ import dev.pando.spring.test.PandoTest;
 import dev.pando.tools.Poll;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @PandoTest
 @AutoConfigurePandoDatabase
 @DirtiesContext
+@Tag("slow")
 final class JdbcTransactionsTest {
 
     @Autowired

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// One instance with Flyway, Spring Security, a context path and a management port.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 final class ApplicationTest {
 
     private static final String CONSOLE = "/admin/actuator/pando";
@@ -57,6 +59,7 @@ final class ApplicationTest {
     }
 
     @Test
+    @Tag("quick")
     void scannedEntitiesAndActionsUseBeans() {
         assertThat(shop.pando().call(new Counter("mail"), new Counter.Report())).isEqualTo("shop@example.org");
         Poll.until(() -> shop.bean(Mailer.class).sent().contains("mail has 0"));
@@ -176,6 +179,7 @@ final class ApplicationTest {
     }
 
     @Test
+    @Tag("quick")
     void healthAndMetersAppearUnderActuator() throws Exception {
         send(shop.request("/shop/add/metered/1"));
 

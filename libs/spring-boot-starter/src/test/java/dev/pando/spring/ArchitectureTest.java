@@ -3,9 +3,11 @@ package dev.pando.spring;
 import dev.pando.architecture.Rules;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// The starter runs on Spring's threads and on reflection, and never in a simulation. Those rules do not bind it.
+@Tag("slow")
 final class ArchitectureTest {
 
     @TestFactory

@@ -48,6 +48,7 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("slow")
 final class ConfigurationTest {
 
     private final ApplicationContextRunner application =

@@ -18,6 +18,7 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
+@Tag("slow")
 final class LifecycleTest {
 
     record Label(String text) {}
@@ -42,7 +43,6 @@ final class LifecycleTest {
     }
 
     @Test
-    @Tag("slow")
     void aPausedContextLeavesItsEntitiesToTheNextOneAndTakesThemBackAtItsRestart(@TempDir Path folder) {
         application(folder, "first").run(first -> {
             assertThat(read(first)).containsOnly("first 1");

@@ -19,6 +19,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,7 @@ final class CronScheduleTest {
     }
 
     @Property(tries = 800, seed = "1")
+    @Tag("slow")
     void randomExpressionsHaveTheTimesOfVixieCronAroundAChangeOfTheClock(
             @ForAll("clockChanges") String zoneAndDay, @ForAll Random random) {
         ZoneId zone = ZoneId.of(zoneAndDay.split(", ", 2)[0]);
@@ -189,6 +191,7 @@ final class CronScheduleTest {
     }
 
     @Property(tries = 2_000, seed = "1")
+    @Tag("slow")
     void randomTextIsAScheduleOrIsRefusedByName(@ForAll Random random) {
         List<String> pieces =
                 List.of("*", "*", "1", "5", "0", "7", "31", "2147483647", "/", "-", ",", "|", "$", "SUN", "@");

@@ -41,6 +41,7 @@ import org.slf4j.event.Level;
 
 /// Real nodes on loopback that know only a database.
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 final class DatabaseClusterTest {
 
     private final DatabaseNodes nodes = new DatabaseNodes();
@@ -210,7 +211,6 @@ final class DatabaseClusterTest {
     }
 
     @Test
-    @Tag("slow")
     void theStrategyConnectsNodesThatHaveTheirOwnCookie() throws IOException, SQLException {
         Cookie cookie = Cookie.random();
         Cluster alpha = withStrategy("alpha", cookie);

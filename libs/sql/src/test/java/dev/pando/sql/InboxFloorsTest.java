@@ -26,6 +26,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A read skips the messages that its entity has handled, and no other.
 @Timeout(120)
+@Tag("slow")
 final class InboxFloorsTest {
 
     private static final Holder ANN = new Holder(1, "ann");

@@ -58,6 +58,7 @@ import org.postgresql.jdbc.PreferQueryMode;
 /// The store of entities on a PostgreSQL with locks, frozen clients, unusual settings and large tables.
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(180)
+@Tag("slow")
 final class PostgresEntityFaultsTest {
 
     private static final Holder ANN = new Holder(1, "ann");

@@ -33,6 +33,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Pando as a guest in a PostgreSQL schema: which one it chooses, and what a user without DDL rights can do.
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(120)
+@Tag("slow")
 final class PostgresSchemaTest {
 
     private String url = "";
@@ -48,7 +49,6 @@ final class PostgresSchemaTest {
     }
 
     @Test
-    @Tag("slow")
     void aUserWithoutDdlRightsLearnsWhatIsMissingAndWorksAfterThePrintedSql() throws SQLException {
         DataSource application = source(user, "public");
         var entities = new Migration(Scripts.ENTITIES);

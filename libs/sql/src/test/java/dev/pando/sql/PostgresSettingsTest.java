@@ -24,11 +24,13 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.jdbc.PreferQueryMode;
 
 /// States, timers and dead letters work with settings of the driver and the database that are not the default.
+@Tag("slow")
 class PostgresSettingsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

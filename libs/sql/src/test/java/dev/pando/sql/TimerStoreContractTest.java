@@ -41,12 +41,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// What each [TimerStore] does: on SQLite, on H2, on PostgreSQL, through PgBouncer, and in the test kit.
+@Tag("slow")
 class TimerStoreContractTest {
 
     private static final Instant NOON = Instant.parse("2030-05-06T12:00:00Z");

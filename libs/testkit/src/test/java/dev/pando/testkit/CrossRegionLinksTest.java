@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Round trips and failure detection between regions.
+@Tag("slow")
 class CrossRegionLinksTest {
 
     private static final NodeName N1 = NodeName.of("n1");

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each way to pass the baton is the other's oracle: the same seed is the same run.
+@Tag("slow")
 final class DriverTest {
 
     @Test
@@ -42,7 +43,6 @@ final class DriverTest {
 
     /// As when another simulation of this JVM logs, and its thread is without a processor meanwhile.
     @Test
-    @Tag("slow")
     void aLockThatIsNotOfTheSimulationIsWaitedFor() throws InterruptedException {
         for (Driver driver : new Driver[] {new BatonDriver(), new ExecutorDriver()}) {
             Simulation simulation = new Simulation(1, false, driver);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Large clusters that are partitioned into halves, or lose many nodes at once.
+@Tag("slow")
 final class ManyNodesTest {
 
     private static final String GROUP = "all";

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
@@ -33,6 +34,7 @@ import org.opentest4j.TestAbortedException;
 
 /// What JUnit reports of tests of clusters. The samples are nested, so that the build does not run them
 /// by themselves.
+@Tag("slow")
 final class SimulatedClusterExtensionTest {
 
     private static final String SEED = "pando.seed";
@@ -72,6 +74,7 @@ final class SimulatedClusterExtensionTest {
     }
 
     @Test
+    @Tag("quick")
     void eachSeedIsAnInvocationThatShowsItsSeed() {
         Events tests = run(FiveSeeds.class).testEvents();
 
@@ -188,6 +191,7 @@ final class SimulatedClusterExtensionTest {
     }
 
     @Test
+    @Tag("quick")
     void simulationFailureReportsTheSeed() {
         assertThat(thrown(run(Blocks.class).testEvents().failed()))
                 .hasMessageContaining("blocks")

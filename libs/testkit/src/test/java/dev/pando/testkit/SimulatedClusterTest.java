@@ -18,6 +18,7 @@ import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The library's cluster, sessions and codec included, on a simulated network.
@@ -97,6 +98,7 @@ final class SimulatedClusterTest {
     }
 
     @Test
+    @Tag("slow")
     void aPartitionIsNoticedAndHealsForManySeeds() {
         for (long seed = 100; seed < 200; seed++) {
             talk(seed);
@@ -358,6 +360,7 @@ final class SimulatedClusterTest {
 
     /// It was excluded while it stood still, and finds that out afterwards.
     @Test
+    @Tag("slow")
     void aMachineThatStoodStillForLongComesBack() {
         for (long seed = 0; seed < 10; seed++) {
             try (Trio trio = Trio.of(seed)) {

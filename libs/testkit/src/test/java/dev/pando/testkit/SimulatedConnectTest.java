@@ -8,9 +8,11 @@ import dev.pando.core.Resources;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// [Cluster#connect] among simulated nodes that do not discover each other.
+@Tag("slow")
 final class SimulatedConnectTest {
 
     private static final int NODES = 5;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Clusters under faults that are scripted and drawn.
+@Tag("slow")
 final class SimulatedNodesTest {
 
     private static final Duration WINDOW = Duration.ofSeconds(10);

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Topics on three regions of three nodes. `n1` publishes in `eu`.
+@Tag("slow")
 final class SimulatedRelayTest {
 
     private static final String PAYLOAD = "PAYLOAD-";

@@ -35,11 +35,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class SimulatedSingletonTest {
 
     private static final Duration LEASE = LeaseStore.DEFAULT_LEASE;
@@ -91,6 +93,7 @@ final class SimulatedSingletonTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("quick")
     void runsOnceAndEveryNodeReachesIt(boolean strict) {
         var nodes = start(strict);
         Pid holder = holder(nodes);
@@ -142,6 +145,7 @@ final class SimulatedSingletonTest {
     }
 
     @Test
+    @Tag("quick")
     void afterACrashAnotherNodeWaitsForTheLeaseAndATenth() {
         var nodes = start(true);
         nodes.crash(holder(nodes).node().name());

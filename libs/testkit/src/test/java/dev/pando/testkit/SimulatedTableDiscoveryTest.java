@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes that know only a table, which is slow, fails, and has the rows of killed nodes and of another cluster.
+@Tag("slow")
 final class SimulatedTableDiscoveryTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

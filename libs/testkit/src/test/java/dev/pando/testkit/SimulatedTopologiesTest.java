@@ -29,9 +29,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Nodes that know nobody but by discovery, and a discovery that lies, fails and is slow.
+@Tag("slow")
 final class SimulatedTopologiesTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -34,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class SimulationTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -510,7 +511,6 @@ final class SimulationTest {
     // ---- nothing stays
 
     @Test
-    @Tag("slow")
     void manyRunsLeaveNoThreadAndNoMemory() {
         for (long seed = 0; seed < 200; seed++) {
             chat(seed);

@@ -16,9 +16,11 @@ import dev.pando.core.Step;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A process that stops reading neither fills the heap through a topic, nor keeps delaying its group.
+@Tag("slow")
 final class StuckReceiversTest {
 
     record Hang(Duration time) implements Cast {}

@@ -13,8 +13,10 @@ import dev.pando.donations.LedgerServer;
 import dev.pando.donations.SampleDonations;
 import dev.pando.donations.Zakat;
 import java.util.Iterator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LedgerGuardTest {
 
     private final Iterator<Donation> donations = SampleDonations.stream(10).iterator();

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A treasurer imports, sums, exports and undoes, with the same results on a ledger and through a service.
+@Tag("slow")
 class BooksCommandsTest {
 
     @TempDir
@@ -26,7 +27,6 @@ class BooksCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void throughAService() throws IOException {
         try (RunningService service = new RunningService(Tokens.none())) {
             keepBooks(List.of("--to", service.url()), List.of("--service", service.url()));

@@ -11,14 +11,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An import in a process of its own, which a signal ends.
 @Timeout(400)
-@Tag("quick")
 class ImportCommandIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What a ledger holds after one import and another.
 @SuppressWarnings("deprecation") // The CSV reader of 0.1 is still promised.
+@Tag("slow")
 class ImportLedgerTest {
 
     private static final String JANUARY = "donor,amount\nAda,10.00\nBen,20.00\n";
@@ -55,6 +56,7 @@ class ImportLedgerTest {
     }
 
     @Test
+    @Tag("quick")
     void theSameTableSavedAgainIsRecordedOnce() throws IOException {
         assertThat(gifts("donor,amount\nAda,\"1,250.00\"\nBen,20.50\nBen,20.50\n")
                         .out())

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `pando totals` and `pando export` on a ledger that is in use.
+@Tag("slow")
 class TotalsAndExportTest {
 
     private static final String SOURCE = "gifts & more+";
@@ -40,7 +41,6 @@ class TotalsAndExportTest {
     }
 
     @Test
-    @Tag("slow")
     void aServiceGivesTheSameTotalsAndExportAsItsLedger() throws IOException {
         int count = DonationQuery.LIMIT_MAX + 1;
         Path ledger = folder.resolve("ledger");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `pando node --class-path`, with an application that the tests' own class path lacks.
+@Tag("slow")
 class ClassPathTest {
 
     private static final String SOURCE = """

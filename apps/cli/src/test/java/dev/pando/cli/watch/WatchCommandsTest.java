@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The commands that ask a node's console, as they are typed.
 @Timeout(60)
+@Tag("slow")
 final class WatchCommandsTest {
 
     private static final String TOKEN = "t".repeat(32);
@@ -108,7 +109,6 @@ final class WatchCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void failedRequestPrintsTheRemedy() throws Exception {
         String place = "127.0.0.1:" + PORT;
         assertThat(pando("status", place))

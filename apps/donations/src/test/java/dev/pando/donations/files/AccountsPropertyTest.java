@@ -18,9 +18,11 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.joda.money.Money;
 
 /// For generated files, the accounts have each row and each cent of the file, under the right heading.
+@Tag("slow")
 class AccountsPropertyTest extends FolderFixture {
 
     private static final List<String> DONORS = List.of("Ada Li", "Wu, Ben", "Suma", "O\"Neil", "محمد", "");

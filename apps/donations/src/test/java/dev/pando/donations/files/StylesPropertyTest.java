@@ -20,10 +20,12 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 
 /// Drawn tables in drawn styles: what is read is what was written, or a question.
+@Tag("slow")
 class StylesPropertyTest extends FolderFixture {
 
     private static final LocalDate FIRST_DAY = LocalDate.of(2010, 1, 1);

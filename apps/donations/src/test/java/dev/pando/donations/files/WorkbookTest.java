@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -147,6 +148,7 @@ class WorkbookTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void aZipBombIsRefused() throws IOException {
         Readings zip = new Workbooks()
                 .part("a.csv", Stream.generate(() -> "\n".repeat(1 << 20)).limit(40))
@@ -156,6 +158,7 @@ class WorkbookTest extends FolderFixture {
     }
 
     @Test
+    @Tag("slow")
     void aLongSharedStringCannotBeMultiplied() throws IOException {
         Readings book = new Workbooks()
                 .strings(Stream.of("<t>" + "x".repeat(30_000) + "</t>"))
@@ -183,6 +186,7 @@ class WorkbookTest extends FolderFixture {
     }
 
     @Property(tries = 200, seed = "46")
+    @net.jqwik.api.Tag("slow")
     void aDamagedWorkbookIsRefusedOrReadUnchanged(@ForAll Random random) throws IOException {
         byte[] bytes = Files.readAllBytes(new Workbooks()
                 .sheet(HEADER, row(text("Ada"), number(125, 0)))

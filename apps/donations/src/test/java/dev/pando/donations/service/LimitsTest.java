@@ -20,11 +20,13 @@ import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// What is too much is refused at once, and the same request succeeds when there is room.
 @Timeout(60)
+@Tag("slow")
 class LimitsTest {
 
     private static final ServiceLimits LIMITS = ServiceLimits.standard();

@@ -7,12 +7,14 @@ import dev.pando.observer.http.Tokens;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The service's side of the page. `TreasurerPageIT` runs it in a browser.
 @Timeout(60)
+@Tag("slow")
 class PageTest {
 
     private static final String READ = "r".repeat(32);

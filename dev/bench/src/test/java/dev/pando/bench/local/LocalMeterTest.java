@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 final class LocalMeterTest {
 
     private static final List<Work> SAVINA = List.of(Work.BIG, Work.BANKING, Work.PHILOSOPHERS, Work.CHAMENEOS);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// Each load does its work, few times or many, and finds its own outcome right.
+@Tag("slow")
 final class LocalSubjectTest {
 
     @TestFactory

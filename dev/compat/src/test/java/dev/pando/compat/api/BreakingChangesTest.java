@@ -14,11 +14,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.JavaFileObject;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each kind of break is refused, and named, and each kind of growth passes.
+@Tag("slow")
 final class BreakingChangesTest {
 
     /// @param types what was released, and what became of it: members of an interface, hence public and static.
@@ -185,11 +187,13 @@ final class BreakingChangesTest {
 
     @Test
     void leavesOutInternalPackages(@TempDir Path folder) {
-        Javac.on("").compile(folder,
-                List.of(
-                        Javac.source("a/Open", "package a; public class Open {}"),
-                        Javac.source("a/internal/Machine", "package a.internal; public class Machine {}"),
-                        Javac.source("a/internal/b/Part", "package a.internal.b; public class Part {}")));
+        Javac.on("")
+                .compile(
+                        folder,
+                        List.of(
+                                Javac.source("a/Open", "package a; public class Open {}"),
+                                Javac.source("a/internal/Machine", "package a.internal; public class Machine {}"),
+                                Javac.source("a/internal/b/Part", "package a.internal.b; public class Part {}")));
 
         assertThat(ApiReader.read(folder)).containsOnlyKeys("a.Open");
     }

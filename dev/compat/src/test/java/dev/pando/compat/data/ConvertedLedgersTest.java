@@ -11,10 +11,12 @@ import dev.pando.donations.LedgerServer;
 import dev.pando.postgres.PostgresServer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Backup and restore convert the ledgers of releases 0.1 and 0.2 to SQLite.
+@Tag("slow")
 final class ConvertedLedgersTest {
 
     @TempDir

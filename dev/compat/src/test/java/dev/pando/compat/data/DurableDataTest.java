@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -47,6 +48,7 @@ final class DurableDataTest {
     }
 
     @Test
+    @Tag("slow")
     void statesAnswersAndTimersOpenWholeOnPostgres() throws Exception {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setURL(StoredData.restore("00ae678/durable.postgresql.sql"));

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.joda.money.Money;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ final class Ledger02DataTest {
     }
 
     @Test
+    @Tag("slow")
     void opensWholeOnPostgres() throws Exception {
         String url = StoredData.restore("00ae678/ledger.postgresql.sql");
         LedgerConfig config = LedgerConfig.of(url, PostgresServer.USER, "");

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,11 +37,13 @@ final class Ledger03DataTest {
     }
 
     @Test
+    @Tag("slow")
     void opensWholeOnPostgres() throws Exception {
         check(migratedPostgres());
     }
 
     @Test
+    @Tag("slow")
     void itsBackupRestoresWhole() {
         LedgerConfig config = migratedSqlite();
         try (BackupFile backup = BackupFile.open(Path.of("src/test/resources/514a3a83/ledger.backup"))) {

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.statistics.Statistics;
@@ -145,6 +146,7 @@ final class StoredCronTest {
     }
 
     @Property(tries = 500, seed = "1")
+    @Tag("slow")
     void eachReleaseReadsTheRandomExpressionsThatTheOtherOneStores(@ForAll Random random)
             throws ReflectiveOperationException {
         boolean isCompared = false;

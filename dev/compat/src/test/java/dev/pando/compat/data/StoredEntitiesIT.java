@@ -31,7 +31,7 @@ final class StoredEntitiesIT {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"64e729c3/entities," + ENTITIES, "11a05370/declarations," + DECLARATIONS})
+    @CsvSource({"64e729c3/entities," + ENTITIES, "7d67307a/builds," + BUILDS, "11a05370/declarations," + DECLARATIONS})
     @Tag("quick")
     void openWholeOnSqlite(String name, String program) throws Exception {
         Path data = StoredData.copy(name, folder.resolve("data"));
@@ -40,7 +40,7 @@ final class StoredEntitiesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/jobs," + JOBS, "7d67307a/builds," + BUILDS})
+    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
     void olderOnesOpenWholeOnSqlite(String name, String program) throws Exception {
         openWholeOnSqlite(name, program);
     }

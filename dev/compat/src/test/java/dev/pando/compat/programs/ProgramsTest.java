@@ -1,6 +1,5 @@
 package dev.pando.compat.programs;
 
-import dev.pando.compat.api.Compiler;
 import dev.pando.compat.api.ReleasedApi;
 import dev.pando.tools.Javac;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -13,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Compiles the programs of this package against the last release and runs them on today's classes.
 ///
 /// That they compile against today's classes as well is shown by the build itself.
+@Tag("slow")
 final class ProgramsTest {
 
     private static final Path SOURCES = Path.of("src", "test", "java", "dev", "pando", "compat", "programs");
@@ -39,7 +39,8 @@ final class ProgramsTest {
         try (Stream<Path> files = Files.list(SOURCES)) {
             List<Path> programs = files.filter(file -> file.toString().endsWith("Program.java"))
                     .toList();
-            Javac.on(ReleasedApi.classPath(folder) + libraries).compileFiles(Files.createDirectory(folder.resolve("classes")), programs);
+            Javac.on(ReleasedApi.classPath(folder) + libraries)
+                    .compileFiles(Files.createDirectory(folder.resolve("classes")), programs);
         }
     }
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Generated histories of refactorings and deploys, in virtual time. `-Dpando.seeds=301-400` selects other seeds.
 @Isolated("turns the start's check off for the whole JVM")
+@Tag("slow")
 final class RefactoringsTest {
 
     private static final String SKIP_CHECK = "pando.internal.skipTypeCheck";

@@ -3,10 +3,12 @@ package dev.pando.proof.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.proof.chaos.testbed.Invocation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class ChaosCommandTest {
 
     @ParameterizedTest

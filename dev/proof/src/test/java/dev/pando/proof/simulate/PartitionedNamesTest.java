@@ -24,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /// Names through partitions of given shapes, each in many orders of what happens.
+@Tag("slow")
 class PartitionedNamesTest implements Setup<PartitionedNamesTest.Desk> {
 
     private static final Duration DETECTION_TIME = Duration.ofSeconds(10);

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A few seeds of `pando simulate --suite workers`, with and without a quorum.
+@Tag("slow")
 final class SimulatedWorkersTest {
 
     @ParameterizedTest

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -144,6 +145,7 @@ class GossipCodecTest {
     }
 
     @Property(tries = 10_000)
+    @Tag("slow")
     void noiseIsRefused(@ForAll boolean isSealed, @ForAll Random random) {
         GossipCodec codec = isSealed ? SEALED : PLAIN;
         byte[] start = codec.encode(BEAT);

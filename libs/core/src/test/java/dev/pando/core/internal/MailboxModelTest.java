@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.function.Predicate;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
 /// Sequences of what a process does with its mailbox, against a list that does the same.
+@Tag("slow")
 class MailboxModelTest {
 
     static final int KINDS = 4;

@@ -8,10 +8,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 
 /// The JDK's own pool of carriers.
 @Timeout(60)
+@Tag("slow")
 final class CarrierPoolTest {
 
     private static final int QUEUES = 64;

@@ -23,9 +23,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whoever waits for a channel gets what comes, whatever else the carriers do.
+@Tag("slow")
 final class SocketPollerTest {
 
     private static final long SECONDS = 20;

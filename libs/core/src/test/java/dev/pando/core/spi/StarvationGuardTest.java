@@ -14,11 +14,13 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 
 /// Processes that keep all carriers busy with messages to each other shut out nobody, and lose none of themselves.
+@Tag("slow")
 final class StarvationGuardTest {
 
     private record Ball(Pid from) {}

@@ -14,12 +14,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 
 /// Processes that always have something to send or to handle never wait; all the same they shut out nobody.
 @Timeout(60)
+@Tag("slow")
 final class TirelessProcessTest {
 
     private static final int CARRIERS = Runtime.getRuntime().availableProcessors();

@@ -16,10 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Two releases of one record, each sent to the other.
+@Tag("slow")
 final class EvolutionTest {
 
     private static final Release OLD = Release.of("public record Order(String id, int quantity) {}");

@@ -58,11 +58,13 @@ final class HostileFrameTest {
     }
 
     @Property(tries = 32_000)
+    @net.jqwik.api.Tag("slow")
     void mutatedFramesAreReadOrRefused(@ForAll Random random) {
         readOrRefuse(mutated(frames.get(random.nextInt(frames.size())), frames, random));
     }
 
     @Property(tries = 20_000)
+    @net.jqwik.api.Tag("slow")
     void randomBytesAreReadOrRefused(@ForAll Random random) {
         byte[] frame = new byte[random.nextInt(60)];
         random.nextBytes(frame);

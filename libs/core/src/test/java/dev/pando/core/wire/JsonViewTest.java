@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,7 @@ final class JsonViewTest {
     }
 
     @Property
+    @Tag("slow")
     void theResultIsJsonUnderAnyLimit(
             @ForAll @Size(max = 9) List<String> texts,
             @ForAll @Size(max = 9) Map<String, Double> numbers,

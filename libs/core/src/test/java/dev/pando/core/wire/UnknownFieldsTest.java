@@ -22,6 +22,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 
@@ -206,6 +207,7 @@ final class UnknownFieldsTest {
 
     /// The oracle: each item has an id of its own, and the newer build must find the same gift and points under it.
     @Property(tries = 5_000)
+    @Tag("slow")
     void randomChangesByAnOlderBuildNeitherLoseNorMixUpUnknownFields(@ForAll("seeds") int seed) {
         Random random = new Random(seed);
         Build<Shop> old = new Build<>() {};

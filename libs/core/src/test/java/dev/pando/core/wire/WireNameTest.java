@@ -7,10 +7,12 @@ import dev.pando.core.ExitReason;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Two releases of an application between which all types were renamed.
+@Tag("slow")
 final class WireNameTest {
 
     private static final Release OLD = Release.of("""

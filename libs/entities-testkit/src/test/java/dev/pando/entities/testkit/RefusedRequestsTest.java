@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A refusal changes nothing, and is the same in a unit test and on any node.
+@Tag("slow")
 final class RefusedRequestsTest {
 
     private static final Wallet ADA = new Wallet("ada");

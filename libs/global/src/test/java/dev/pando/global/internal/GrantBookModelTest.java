@@ -17,9 +17,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /// Orders of a few nodes, late and repeated ones among them, for a book, for one that goes on from a snapshot now and
 /// then, and for a model that forgets nothing. Everything is drawn from one seed.
+@Tag("slow")
 class GrantBookModelTest {
 
     private static final int NODES = 3;

@@ -11,9 +11,11 @@ import dev.pando.observer.http.HealthChecks;
 import dev.pando.observer.http.HealthProblem;
 import dev.pando.tools.Poll;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class EntityChecksTest {
     /// Stands for a release that adds a validation, which changes no type.
     private static volatile boolean strict;

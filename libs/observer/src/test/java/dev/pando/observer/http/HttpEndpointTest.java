@@ -303,6 +303,7 @@ final class HttpEndpointTest {
     // ---- checks that fail
 
     @Test
+    @Tag("slow")
     void aCheckThatThrowsOrHangsIsNamedAndHoldsUpNobody() throws Exception {
         AtomicInteger begun = new AtomicInteger();
         CountDownLatch end = new CountDownLatch(1);

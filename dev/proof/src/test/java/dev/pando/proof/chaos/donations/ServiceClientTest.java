@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Against a service that answers each donation with 201, and all else with 503.
+@Tag("slow")
 final class ServiceClientTest {
 
     private static final Gift GIFT = new Gift(5, Gift.Kind.PLAIN, "EUR", new BigDecimal("12.50"));

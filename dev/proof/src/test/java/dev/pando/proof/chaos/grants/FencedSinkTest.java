@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.Token;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class FencedSinkTest {
 
     private static Token token(long stamp) {

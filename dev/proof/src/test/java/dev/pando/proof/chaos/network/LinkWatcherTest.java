@@ -15,8 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class LinkWatcherTest {
 
     private static final Duration SETTLE_TIME = Duration.ofSeconds(20);

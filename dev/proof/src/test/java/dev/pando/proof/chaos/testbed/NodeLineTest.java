@@ -10,8 +10,10 @@ import dev.pando.core.Token;
 import dev.pando.proof.chaos.children.ChildrenSnapshot;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class NodeLineTest {
 
     private static final Pid PID = new Pid(NodeName.of("alpha"), 1, 2);

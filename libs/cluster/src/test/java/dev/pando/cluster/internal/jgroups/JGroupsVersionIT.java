@@ -11,12 +11,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A program whose build brings another JGroups.
-@Tag("quick")
 class JGroupsVersionIT {
 
     @TempDir

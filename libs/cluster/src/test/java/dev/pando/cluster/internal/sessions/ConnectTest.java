@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `connect` and `disconnect` between nodes of one group.
+@Tag("slow")
 class ConnectTest extends SessionsFixture {
 
     @Test
@@ -130,7 +131,6 @@ class ConnectTest extends SessionsFixture {
     }
 
     @Test
-    @Tag("slow")
     void aNodeWhosePeerTakesNothingLeavesAllTheSame() throws InterruptedException {
         connectTwo();
         a.engine().to(b.engine()).hang(true);

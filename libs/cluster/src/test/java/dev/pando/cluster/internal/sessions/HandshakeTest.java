@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HandshakeTest {
@@ -440,12 +441,14 @@ class HandshakeTest {
 
     /// The engine's contract: frames are lost only when a view changes on one of the sides.
     @Property(tries = SEEDS)
+    @Tag("slow")
     void sessionsSurviveAnyOrderOfViewsAndLossesAtViewChanges(@ForAll Random random) {
         run(random, false);
     }
 
     /// More than the engine's contract allows: any frame may be lost at any time.
     @Property(tries = SEEDS)
+    @Tag("slow")
     void sessionsSurviveAnyLoss(@ForAll Random random) {
         run(random, true);
     }

@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Everything at once, by chance.
+@Tag("slow")
 class SessionStressTest extends SessionsFixture {
 
     private static boolean isOf(Party party, Notice notice) {

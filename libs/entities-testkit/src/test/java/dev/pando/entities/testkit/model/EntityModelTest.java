@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// clock.
 ///
 /// `-Dpando.seed=N` replays one seed, and `-Dpando.firstSeed=N` tries fresh ones.
+@Tag("slow")
 final class EntityModelTest {
 
     static LongStream seeds() {

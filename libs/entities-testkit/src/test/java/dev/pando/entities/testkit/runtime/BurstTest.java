@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Background work is admitted by count and bytes, and callers go first.
+@Tag("slow")
 final class BurstTest extends RuntimeFixture {
 
     private static final Duration HANDLER_TIME = Duration.ofSeconds(2);

@@ -14,6 +14,7 @@ import dev.pando.entities.testkit.runtime.Journal.SetTimer;
 import dev.pando.entities.testkit.runtime.Journal.Visit;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -64,6 +65,7 @@ final class CallsTest extends RuntimeFixture {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aCallThatReturnsTookEffectExactlyOnceDuring(DatabaseFault fault) {
         start();
         var database = cluster.database();

@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class ErasureTest extends RuntimeFixture {
 
     private Erasure erase(Journal journal) {
@@ -58,6 +60,7 @@ final class ErasureTest extends RuntimeFixture {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("quick")
     void itReportsEachDroppedMessageAndJobAlsoIfTheAnswerToItsCommitIsLost(boolean lost) {
         start(builder -> builder.attempts(1));
         world.slow.put("charge", HOUR);
@@ -247,6 +250,7 @@ final class ErasureTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void aLateRetryUnderAnIdempotencyKeyIsRejected() {
         start();
         Room room = new Room("lobby", false);

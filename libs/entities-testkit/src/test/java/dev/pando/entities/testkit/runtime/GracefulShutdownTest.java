@@ -9,10 +9,12 @@ import dev.pando.testkit.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class GracefulShutdownTest extends RuntimeFixture {
 
     /// An interrupt closes the JDBC connection, which the pool logs as a failure.

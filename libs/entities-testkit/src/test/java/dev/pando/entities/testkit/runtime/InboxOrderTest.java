@@ -6,11 +6,13 @@ import dev.pando.entities.internal.base.Problems;
 import dev.pando.entities.testkit.runtime.Journal.Send;
 import dev.pando.entities.testkit.runtime.Journal.SetTimer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A message that was stored before a timer was due is handled first, unless it keeps failing.
+@Tag("slow")
 final class InboxOrderTest extends RuntimeFixture {
 
     /// Bob is busy while the messages are stored, and until after his timer is due.

@@ -22,10 +22,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class InspectionTest extends RuntimeFixture {
 
     private Inspection inspect(Journal journal) {
@@ -55,6 +57,7 @@ final class InspectionTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void eachItemSaysWhatItWaitsFor() {
         start(builder -> builder.attempts(1)
                 .job(Journal.Charge.class, options -> options.attempts(9).backOff(HOUR, HOUR)));

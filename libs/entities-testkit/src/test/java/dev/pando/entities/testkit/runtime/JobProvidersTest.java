@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Jobs whose services have rate limits and outages.
+@Tag("slow")
 final class JobProvidersTest extends RuntimeFixture {
 
     private final List<Long> startNanos = new ArrayList<>();

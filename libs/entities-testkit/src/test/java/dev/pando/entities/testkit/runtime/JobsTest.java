@@ -16,8 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class JobsTest extends RuntimeFixture {
 
     /// The node of each attempt that is running.
@@ -56,6 +58,7 @@ final class JobsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void aJobIsRetriedUnderOneIdAndItsEntityHandlesTheResult() {
         start();
         world.failing.add("c");
@@ -112,6 +115,7 @@ final class JobsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void theJobOfACrashedNodeResumesSoonWhateverItsBackOff() {
         startWith(options -> options.backOff(HOUR, HOUR));
         cluster.nodes().crash(startJob(SECOND));

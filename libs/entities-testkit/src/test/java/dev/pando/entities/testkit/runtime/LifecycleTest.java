@@ -13,8 +13,10 @@ import dev.pando.sql.internal.entities.Operation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class LifecycleTest extends RuntimeFixture {
 
     private static final Room ROOM = new Room("lobby", false);

@@ -28,10 +28,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
 /// Nodes of several builds run side by side, and one after the other.
+@Tag("slow")
 final class MixedBuildsTest extends RuntimeFixture {
 
     private static final List<String> IDS = numbers(12);
@@ -142,6 +144,7 @@ final class MixedBuildsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void anOperatorsDrainOfTheCanaryWins() {
         startFirstBuild();
         deploy(Extended.class);
@@ -207,6 +210,7 @@ final class MixedBuildsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void migrateWaitsForTheEndOfTheDeployAndCanBeRepeated() {
         startFirstBuild();
         deploy(Converted.class);

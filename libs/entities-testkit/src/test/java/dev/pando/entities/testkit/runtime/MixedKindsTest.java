@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A node never harms a cluster by joining it.
+@Tag("slow")
 final class MixedKindsTest extends RuntimeFixture {
 
     private static final Duration REBALANCING = Duration.ofSeconds(15);

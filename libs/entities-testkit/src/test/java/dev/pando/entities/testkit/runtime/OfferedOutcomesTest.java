@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The outcomes that go straight from a job to its entity.
+@Tag("slow")
 final class OfferedOutcomesTest extends RuntimeFixture {
 
     private static final String OUTCOME = "c by run 1";

@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An entity that cannot keep up refuses work, and the others do not notice.
+@Tag("slow")
 final class OverloadTest extends RuntimeFixture {
 
     @Test

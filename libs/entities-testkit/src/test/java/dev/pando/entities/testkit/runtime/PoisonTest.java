@@ -24,11 +24,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Failures that cannot record themselves count as attempts too, and only for the item that causes them.
+@Tag("slow")
 final class PoisonTest extends RuntimeFixture {
 
     private int crashes;
@@ -134,6 +136,7 @@ final class PoisonTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void aCommitThatTheDatabaseRefusesFailsOnlyTheRequestThatCausesIt() {
         start();
         failCommitsWithMessagesTo(BOB, () -> {

@@ -8,9 +8,11 @@ import dev.pando.testkit.Regions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `Pando.states` with one node in each of three regions.
+@Tag("slow")
 final class RegionalStatesTest extends RuntimeFixture {
 
     /// More than one page.

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three regions of three nodes, with round trips of 80 to 200 ms. `n1` and the shared database are in `eu`, `n2`
 /// is in `us`, and `n3` in `ap`.
+@Tag("slow")
 final class RegionsTest extends RuntimeFixture {
 
     private static final List<String> REGIONS = List.of("eu", "us", "ap");
@@ -99,6 +100,7 @@ final class RegionsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void anEntityIsInspectedAndErasedFromAnotherRegion() {
         startRegions();
         add("n1", EU, 5);

@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whoever reaches the database can call every entity.
+@Tag("slow")
 final class RelayTest extends RuntimeFixture {
 
     private static final Duration FAILURE_DETECTION = Duration.ofSeconds(10);

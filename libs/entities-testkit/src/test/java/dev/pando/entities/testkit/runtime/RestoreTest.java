@@ -9,9 +9,11 @@ import dev.pando.entities.testkit.runtime.Journal.SetTimer;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The database goes back in time under running nodes.
+@Tag("slow")
 final class RestoreTest extends RuntimeFixture {
 
     private List<String> nodesThatReportARestore() {
@@ -27,6 +29,7 @@ final class RestoreTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void theNextReadAndTheNextCommitSeeTheRestoredState() {
         start();
         append(ADA, "a");

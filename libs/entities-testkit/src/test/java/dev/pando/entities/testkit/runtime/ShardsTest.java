@@ -15,8 +15,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class ShardsTest extends RuntimeFixture {
 
     private static final List<Journal> MANY = journals(60);
@@ -32,6 +34,7 @@ final class ShardsTest extends RuntimeFixture {
     }
 
     @Test
+    @Tag("quick")
     void shardsAreSpreadOverTheNodesAndOneThatJoins() {
         start();
         MANY.forEach(journal -> append(journal, "a"));

@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// `effects().write` and `Pando.states` in the test kits.
+@Tag("slow")
 final class SimulatedWritesTest extends RuntimeFixture {
 
     private static final String INSERT = "insert into words values (?)";

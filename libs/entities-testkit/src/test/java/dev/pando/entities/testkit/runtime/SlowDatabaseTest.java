@@ -10,10 +10,12 @@ import dev.pando.sql.internal.entities.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class SlowDatabaseTest extends RuntimeFixture {
 
     private static final Room ROOM = new Room("lobby", false);

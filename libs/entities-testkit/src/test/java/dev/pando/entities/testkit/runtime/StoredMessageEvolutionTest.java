@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.event.Level;
 
 /// A build reads the messages, timers and actions that another one has stored.
+@Tag("slow")
 final class StoredMessageEvolutionTest extends RuntimeFixture {
 
     private static final Payout PAYOUT = new Payout(Channel.MAIL, false);

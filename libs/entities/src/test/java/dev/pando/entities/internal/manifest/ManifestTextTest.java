@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +105,7 @@ final class ManifestTextTest {
     }
 
     @Property(seed = "1", tries = 300)
+    @Tag("slow")
     void anyNameSurvives(@ForAll String name, @ForAll String member) {
         var type = new TypeRef.Named(List.of(name));
         var record = new Declaration.Fields(
@@ -125,6 +127,7 @@ final class ManifestTextTest {
     }
 
     @Property(seed = "1")
+    @Tag("slow")
     void damagedTextIsComparableOrRefusedWithItsLine(
             @ForAll @IntRange(max = 10_000) int position,
             @ForAll @IntRange(max = 30) int removed,

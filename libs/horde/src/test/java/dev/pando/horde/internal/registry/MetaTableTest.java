@@ -20,6 +20,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Values of which the later one stays: whatever the order in which they come, and however often.
@@ -80,6 +81,7 @@ class MetaTableTest {
     }
 
     @Property
+    @Tag("slow")
     void tablesCanBeTakenTogetherInAnyWay(
             @ForAll("metas") List<MetaTable.Meta> one,
             @ForAll("metas") List<MetaTable.Meta> two,

@@ -13,9 +13,11 @@ import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /// A log and what peers are fed of it, against maps.
+@Tag("slow")
 class NameLogTest {
 
     private static final int PEERS = 3;

@@ -20,11 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import org.jspecify.annotations.Nullable;
 
 /// Tables of two to four nodes over links that lose, double and delay what is told, and break and heal; in the end
 /// all agree, and with what a model says. Everything is drawn from one seed.
+@Tag("slow")
 class NameTableModelTest {
 
     private static final int KEYS = 4;

@@ -167,6 +167,7 @@ final class ScheduleTest {
     }
 
     @Test
+    @Tag("slow")
     void aHungRunIsAProblemOnEveryInstanceOnceTheNextOneIsAMinuteLate(CapturedOutput log) {
         pando.call(SCHEDULE, register(HOURLY.text(), NOON));
         var now = new AtomicReference<>(NOON.plus(Duration.ofHours(1)));

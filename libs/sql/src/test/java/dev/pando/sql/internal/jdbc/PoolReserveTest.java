@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A node's share of the application's pool.
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(60)
+@Tag("slow")
 final class PoolReserveTest {
 
     private static final Host HOST = NodeDatabase.HOST;
@@ -144,7 +145,6 @@ final class PoolReserveTest {
     }
 
     @Test
-    @Tag("slow")
     void aNodeWithWritesReservesAtMostHalfOfAnUnknownPool() {
         pool.setMaximumPoolSize(5);
 

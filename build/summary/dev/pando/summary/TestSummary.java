@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,10 +19,13 @@ import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/// Compares the test reports of one build with the test sources: `SkippedTests.java ROOT START_OF_THE_BUILD`.
-final class SkippedTests {
+/// Lists the tests that one build has not run, and the slow classes of tier 1:
+/// `TestSummary.java ROOT START_OF_THE_BUILD TIER`.
+final class TestSummary {
 
-    private final Set<String> reported = new HashSet<>();
+    private static final int SLOW_SECONDS = 5;
+
+    private final Map<String, Double> secondsByClass = new HashMap<>();
     private final SortedMap<String, Set<String>> classesByReason = new TreeMap<>();
     private int ran;
     private int skipped;
@@ -36,13 +40,28 @@ final class SkippedTests {
         }
         IO.println(String.format(Locale.ROOT, "%nTests run: %,d. Skipped on this machine: %,d.", ran, skipped));
         classesByReason.forEach((reason, classes) -> IO.println("  " + reason + ": " + String.join(", ", classes)));
+        if (arguments[2].equals("1")) {
+            printSlowClasses();
+        }
         IO.println("Left to other tiers: " + absent(root, "Test") + " unit test classes, " + absent(root, "IT")
                 + " integration test classes, and single tests of the rest.");
         IO.println("""
-              ./mvnw -B verify               tier 1: every module, the API, and the data of each release
-              ./mvnw -B verify -Dpando.slow  tier 2: clusters of JVMs, mixed releases, JPA, browsers, the manual
+              ./mvnw -B verify               tier 1: quick tests, the API, and the data of each release
+              ./mvnw -B verify -Dpando.slow  tier 2: slow tests, architecture rules, clusters of JVMs, the manual
               .ci/thorough                   tier 3: chaos, pods, long searches, PostgreSQL 14 and 18
             """);
+    }
+
+    private void printSlowClasses() {
+        List<String> lines = secondsByClass.entrySet().stream()
+                .filter(entry -> entry.getValue() > SLOW_SECONDS)
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(entry -> String.format(Locale.ROOT, "%5.0f s  %s", entry.getValue(), entry.getKey()))
+                .toList();
+        if (!lines.isEmpty()) {
+            IO.println("Classes whose tests took over " + SLOW_SECONDS + " s, which may include their JVM's warm-up:");
+            lines.forEach(IO::println);
+        }
     }
 
     private void read(Path report) throws Exception {
@@ -53,7 +72,7 @@ final class SkippedTests {
         for (int i = 0; i < tests.getLength(); i++) {
             Element test = (Element) tests.item(i);
             String name = test.getAttribute("classname").replaceFirst("\\$.*", "");
-            reported.add(name);
+            secondsByClass.merge(name, Double.valueOf(test.getAttribute("time")), Double::sum);
             if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
                 skipped++;
                 classesByReason
@@ -81,7 +100,7 @@ final class SkippedTests {
                         .getPath()
                         .replaceAll(".*/src/test/java/|\\.java$", "")
                         .replace('/', '.');
-                absent += reported.contains(name) ? 0 : 1;
+                absent += secondsByClass.containsKey(name) ? 0 : 1;
             }
         }
         return absent + " of " + all;
