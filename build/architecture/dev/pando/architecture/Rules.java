@@ -245,12 +245,12 @@ public final class Rules {
         // A distributed supervisor sends the states of its workers, and reports their problems. Topics add one.
         if (internal.getName()
                         .matches("dev\\.pando\\.core\\.internal\\.(LogText|server\\.(PackedState|WorkerNotice).*)")
-                && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor|cluster\\.topics)")) {
+                && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor.*|cluster\\.topics)")) {
             return true;
         }
         // Supervisors and the console observe workers through these results of the accessors.
         if (internal.getName().matches("dev\\.pando\\.(core|horde)\\.internal\\.(ProcessProbe|CrashSummary)")
-                && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor|observer\\.console)")) {
+                && user.matches("dev\\.pando\\.(horde\\.internal\\.supervisor.*|observer\\.console)")) {
             return true;
         }
         // All libraries retry, and limit their logs, in the same way.

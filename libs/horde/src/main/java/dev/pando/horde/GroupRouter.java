@@ -9,7 +9,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.horde.internal.Retry;
-import dev.pando.horde.internal.supervisor.ConsistentHash;
+import dev.pando.horde.internal.supervisor.placement.ConsistentHash;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

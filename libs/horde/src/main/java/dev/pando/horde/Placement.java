@@ -1,11 +1,11 @@
 package dev.pando.horde;
 
 import dev.pando.core.NodeName;
-import dev.pando.horde.internal.supervisor.BoundedLoad;
-import dev.pando.horde.internal.supervisor.ConsistentHash;
-import dev.pando.horde.internal.supervisor.LabelPlacement;
-import dev.pando.horde.internal.supervisor.QuorumPlacement;
-import dev.pando.horde.internal.supervisor.RandomPlacement;
+import dev.pando.horde.internal.supervisor.placement.BoundedLoad;
+import dev.pando.horde.internal.supervisor.placement.ConsistentHash;
+import dev.pando.horde.internal.supervisor.placement.LabelPlacement;
+import dev.pando.horde.internal.supervisor.placement.QuorumPlacement;
+import dev.pando.horde.internal.supervisor.placement.RandomPlacement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

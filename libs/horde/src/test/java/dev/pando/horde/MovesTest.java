@@ -11,7 +11,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Restart;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
-import dev.pando.horde.internal.supervisor.StaleUpdate;
+import dev.pando.horde.internal.supervisor.protocol.StaleUpdate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

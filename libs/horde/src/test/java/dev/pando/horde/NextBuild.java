@@ -19,7 +19,7 @@ final class NextBuild {
     private static final Path TEST = Path.of("src", "test", "java");
     private static final Path PACKAGE = Path.of("dev", "pando", "horde");
     private static final Path PROTOCOL =
-            MAIN.resolve(PACKAGE).resolve("internal").resolve("supervisor");
+            MAIN.resolve(PACKAGE).resolve("internal").resolve("supervisor").resolve("protocol");
 
     private static final List<Path> SOURCES = List.of(
             PROTOCOL.resolve("SupervisorProtocol.java"),

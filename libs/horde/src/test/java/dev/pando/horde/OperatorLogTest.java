@@ -130,7 +130,7 @@ class OperatorLogTest {
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("WARN ") && line.contains("has lost n3@localhost"));
         assertThat(crash)
-                .filteredOn(line -> line.contains("children of supervisor 'workers', which"))
+                .filteredOn(line -> line.contains("workers of supervisor 'workers', which"))
                 .hasSize(2);
 
         nodes.heal();
@@ -151,7 +151,7 @@ class OperatorLogTest {
                 .as("a line of each node that has copies, and none for each child")
                 .filteredOn(line -> line.contains("ends its own copy of"))
                 .hasSizeBetween(1, 6)
-                .allMatch(line -> line.contains("children of supervisor 'workers' ('a"));
+                .allMatch(line -> line.contains("workers of supervisor 'workers' ('a"));
 
         stopAll();
         List<String> stop = lines();
@@ -206,7 +206,7 @@ class OperatorLogTest {
         nodes.runFor(LONG);
 
         assertThat(logged.take())
-                .anyMatch(line -> line.contains("could not start child 'ada'") && line.contains("no tariff"));
+                .anyMatch(line -> line.contains("could not start worker 'ada'") && line.contains("no tariff"));
     }
 
     @Test
@@ -226,7 +226,7 @@ class OperatorLogTest {
         nodes.runFor(LONG);
 
         assertThat(logged.take())
-                .anySatisfy(line -> assertThat(line).contains("restarts child 'ada'", "no tariff", "is lost"));
+                .anySatisfy(line -> assertThat(line).contains("restarts worker 'ada'", "no tariff", "is lost"));
     }
 
     record Throwing() implements GenServer<Broken.Ping, String>, Handoff.AsIs<String> {
@@ -276,7 +276,7 @@ class OperatorLogTest {
                 .hasSizeBetween(1, 2)
                 .allSatisfy(line -> assertThat(line)
                         .startsWith("ERROR n1@localhost has lost what was done since the partition by its own copy of ")
-                        .contains("children of supervisor 'workers' ('a")
+                        .contains("workers of supervisor 'workers' ('a")
                         .containsPattern("The copy on n[23]@localhost goes on without it"));
     }
 }

@@ -64,7 +64,7 @@ class PausedChildTest {
 
             for (String node : accounts.nodes.names()) {
                 assertThat(refusal(accounts, node))
-                        .hasMessageMatching("child 'ada' crashed 4 times in 5 s and is paused until \\S+:\\d\\dZ;"
+                        .hasMessageMatching("worker 'ada' crashed 4 times in 5 s and is paused until \\S+:\\d\\dZ;"
                                 + " last cause: java.lang.IllegalArgumentException: negative deposit");
             }
         }

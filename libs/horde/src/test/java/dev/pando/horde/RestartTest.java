@@ -14,7 +14,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Start;
 import dev.pando.core.Step;
 import dev.pando.core.Token;
-import dev.pando.horde.internal.supervisor.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -87,7 +87,7 @@ class RouterRetryTest {
 
         Object outcome = wallets.outcome(() -> router.call("a", new Wallet.Read(), TIMEOUT));
 
-        assertThat(outcome).asString().contains("child 'a' failed to restart", "cannot read the stored state");
+        assertThat(outcome).asString().contains("worker 'a' failed to restart", "cannot read the stored state");
     }
 
     @Test

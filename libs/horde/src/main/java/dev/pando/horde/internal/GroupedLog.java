@@ -54,7 +54,7 @@ public final class GroupedLog {
         this.where = where;
     }
 
-    /// Notes an event, for a line such as `node1@localhost has lost the state of child 'a': it was killed`.
+    /// Notes an event, for a line such as `node1@localhost has lost the state of worker 'a': it was killed`.
     ///
     /// @param what the verb phrase between the node and the keys
     public void add(Level level, String what, Object key, String why) {
@@ -108,7 +108,7 @@ public final class GroupedLog {
         return number + " " + (number == 1 ? one : many);
     }
 
-    /// `child 'a' of supervisor 'workers'`, or `20 children of supervisor 'workers' ('a', 'b', 'c', …)`.
+    /// `worker 'a' of supervisor 'carts'`, or `20 workers of supervisor 'carts' ('a', 'b', 'c', …)`.
     private String named(Set<Object> keys) {
         List<String> shown = new ArrayList<>();
         keys.stream().limit(SHOWN).forEach(key -> shown.add(quoted(key)));

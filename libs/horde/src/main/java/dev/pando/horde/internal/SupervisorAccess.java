@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.CallObserver;
 import dev.pando.horde.DistributedSupervisor;
-import dev.pando.horde.internal.supervisor.ChildDirectory;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,6 +2,7 @@
 ///
 /// - [GroupedLog]: one log line for the same event on many keys
 /// - [Retry]: retries a request until its deadline
+/// - [Slices]: divides work on many keys
 @NullMarked
 package dev.pando.horde.internal;
 

@@ -9,6 +9,17 @@ import dev.pando.core.Pid;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.Slices;
+import dev.pando.horde.internal.supervisor.builds.Specs;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.placement.Placer;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.quorum.Guard;
+import dev.pando.horde.internal.supervisor.quorum.PendingTakeOvers;
+import dev.pando.horde.internal.supervisor.replication.OtherScopes;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import dev.pando.horde.internal.supervisor.replication.Replica;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,7 +93,7 @@ final class Failover {
             return false;
         }
         records.claim(specs.readable(spec));
-        children.claimed(key, lost);
+        children.addClaimed(key, lost);
         return true;
     }
 
@@ -154,7 +165,7 @@ final class Failover {
         orphans.stream()
                 .filter(orphan -> orphan.isLost() && orphan.isTemporary() && orphan.isHandoff())
                 .filter(orphan -> placer.isHome(orphan.spec()))
-                .forEach(children::lostWithNode);
+                .forEach(children::countLostWithNode);
     }
 
     /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children
@@ -221,7 +232,7 @@ final class Failover {
             return false;
         }
         if (placer.isHome(orphan.spec())) {
-            children.stateLost(
+            children.countLostState(
                     orphan,
                     ExitReason.Other.of("no node can run its spec, which is "
                             + orphan.spec().behaviour()));
@@ -239,8 +250,8 @@ final class Failover {
     /// Handles an acknowledgement, if it belongs to a pending take-over.
     ///
     /// @return whether it did
-    boolean acked(Token question) {
-        Optional<Payload> key = takeOvers.flatMap(one -> one.confirmed(question));
+    boolean countAck(Token question) {
+        Optional<Payload> key = takeOvers.flatMap(one -> one.confirm(question));
         key.ifPresent(this::startIfApproved);
         return key.isPresent();
     }

@@ -17,12 +17,12 @@ final class ForwardedRequests {
     /// @param server the server to which the request was forwarded
     record Request(String id, Pid requester, Pid server) {}
 
-    void passed(Request request) {
+    void add(Request request) {
         recent.add(request);
     }
 
     /// Removes the requests that were forwarded to a lost server.
-    List<Request> lost(Pid server) {
+    List<Request> removeSentTo(Pid server) {
         Predicate<Request> unanswered = request -> request.server().equals(server);
         List<Request> lost = Stream.concat(older.stream(), recent.stream())
                 .filter(unanswered)

@@ -13,6 +13,16 @@ import dev.pando.core.Self;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.local.ConflictLosers;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.local.LostStates;
+import dev.pando.horde.internal.supervisor.local.Merges;
+import dev.pando.horde.internal.supervisor.moves.Moves;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +52,7 @@ final class GracefulShutdown {
     record Drained(List<Pid> released, List<Pid> peers) {}
 
     private final Node node;
-    private final String supervisor;
+    private final ChildDirectory directory;
     private final RecordStore records;
     private final Peers peers;
     private final LocalChildren children;
@@ -63,7 +73,7 @@ final class GracefulShutdown {
 
     GracefulShutdown(
             Node node,
-            String supervisor,
+            ChildDirectory directory,
             RecordStore records,
             Peers peers,
             LocalChildren children,
@@ -72,7 +82,7 @@ final class GracefulShutdown {
             ConflictLosers losers,
             LostStates lostStates) {
         this.node = node;
-        this.supervisor = supervisor;
+        this.directory = directory;
         this.records = records;
         this.peers = peers;
         this.children = children;
@@ -123,7 +133,7 @@ final class GracefulShutdown {
             return Optional.empty();
         }
         if (!moves.isIdle()) {
-            return Optional.of("its children are still moving; try again when they have");
+            return Optional.of("its " + directory.pluralNoun() + " are still moving; try again when they have");
         }
         List<NodeName> older = peers.unableToUndrain();
         if (!older.isEmpty()) {
@@ -192,15 +202,19 @@ final class GracefulShutdown {
                     .log(
                             "{} stops, and {} of supervisor '{}' with it: {}{}",
                             node,
-                            GroupedLog.count(left.size(), "child", "children"),
-                            supervisor,
+                            GroupedLog.count(left.size(), directory.noun(), directory.pluralNoun()),
+                            directory.supervisor(),
                             isLast ? "no other node keeps running" : "no other node has taken them",
                             left.stream().anyMatch(Entry::isHandoff)
                                     ? ". Their states in memory are lost when it stops"
                                     : "");
         } else if (hadStates) {
             hadStates = false;
-            log.info("{} has handed over all its children of supervisor '{}'", node, supervisor);
+            log.info(
+                    "{} has handed over all its {} of supervisor '{}'",
+                    node,
+                    directory.pluralNoun(),
+                    directory.supervisor());
         }
     }
 
@@ -218,8 +232,8 @@ final class GracefulShutdown {
 
     /// Counts the states that end here, except those that a peer counts at its take-over.
     private void countLostStates() {
-        losers.nodeStops();
-        merges.nodeStops();
+        losers.giveUpAll();
+        merges.countHeldAsLost();
         if (!isLast()) {
             stateful().stream()
                     .filter(entry -> entry.isTemporary() && entry.state() != ChildState.HANDING_OVER)
@@ -231,7 +245,7 @@ final class GracefulShutdown {
     private void reportLostStates() {
         lostStates.publish();
         if (isLast()) {
-            lostStates.lastNodeStops(stateful());
+            lostStates.reportAsLastNode(stateful(), CONFIRM_TIMEOUT);
         }
     }
 
@@ -276,10 +290,11 @@ final class GracefulShutdown {
         }
         silent.ifPresent(reason -> log.atLevel(isLast() ? Level.INFO : Level.WARN)
                 .log(
-                        "{} stops, and no other node has confirmed the last changes of its children of supervisor"
+                        "{} stops, and no other node has confirmed the last changes of its {} of supervisor"
                                 + " '{}': {}",
                         node,
-                        supervisor,
+                        directory.pluralNoun(),
+                        directory.supervisor(),
                         reason.describe()));
     }
 }

@@ -8,6 +8,27 @@ import dev.pando.core.Token;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.supervisor.builds.Builds;
+import dev.pando.horde.internal.supervisor.builds.Specs;
+import dev.pando.horde.internal.supervisor.deploy.DeployCheck;
+import dev.pando.horde.internal.supervisor.local.ChildNames;
+import dev.pando.horde.internal.supervisor.local.ConflictLosers;
+import dev.pando.horde.internal.supervisor.local.FencedChildren;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.local.Merges;
+import dev.pando.horde.internal.supervisor.local.PausedChildren;
+import dev.pando.horde.internal.supervisor.local.PendingStarts;
+import dev.pando.horde.internal.supervisor.moves.Adoptions;
+import dev.pando.horde.internal.supervisor.moves.Moves;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.Owner;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.Sync;
+import dev.pando.horde.internal.supervisor.protocol.Tombstone;
+import dev.pando.horde.internal.supervisor.quorum.Guard;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import dev.pando.horde.internal.supervisor.replication.Replica;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -90,18 +111,18 @@ final class PeerUpdates {
             adoptions.refuse(adopt, "does not know its server");
             return;
         }
-        hear(adopt.former());
+        applyRecord(adopt.former());
         if (adoptions.accept(adopt, guard.refusal().isEmpty())) {
             children.startAdopted(adopt);
         }
     }
 
     /// Another node has started a child that callers here wait for, or has found it running.
-    void placed(Entry entry, boolean started) {
+    void completeStart(Entry entry, boolean started) {
         // Remove the waiting callers first. Applying the update would answer them without saying whether their
         // request started the child.
         Optional<PendingStarts.Request> waiting = pending.take(entry.id());
-        hear(entry);
+        applyRecord(entry);
         Optional<Pid> running = records.running(entry.key());
         waiting.ifPresent(request -> {
             if (running.isPresent()) {
@@ -120,10 +141,10 @@ final class PeerUpdates {
         }
     }
 
-    void adopted(Entry now, Token former) {
+    void completeMove(Entry now, Token former) {
         Entry theirs = fromOwner(now);
-        if (!moves.adopted(theirs, former) && peers.hasOwnerOf(theirs)) {
-            hear(theirs);
+        if (!moves.complete(theirs, former) && peers.hasOwnerOf(theirs)) {
+            applyRecord(theirs);
         }
         mayAdvanceMoves = true;
     }
@@ -145,9 +166,9 @@ final class PeerUpdates {
         }
     }
 
-    void replicated(Token of) {
-        if (!failover.acked(of)) {
-            records.acked(of);
+    void applyAck(Token of) {
+        if (!failover.countAck(of)) {
+            records.confirm(of);
         }
     }
 
@@ -156,15 +177,15 @@ final class PeerUpdates {
         if (!peers.knows(server)) {
             return;
         }
-        update.tombstones().forEach(this::hear);
+        update.tombstones().forEach(this::applyTombstone);
         Set<Payload> orphans = new LinkedHashSet<>();
         for (Entry entry : update.entries()) {
             if (entry.isLost() || entry.claim().isOf(server.node(), server.incarnation())) {
-                hear(specs.received(entry, Owner.of(server)));
-                moves.heard(entry);
+                applyRecord(specs.received(entry, Owner.of(server)));
+                moves.markClaimedByTarget(entry);
                 if (entry.isLost()) {
                     if (!peers.hasOwnerOf(entry)) {
-                        builds.reported(entry, server);
+                        builds.assumeReportersBuild(entry, server);
                         orphans.add(entry.key());
                     }
                 }
@@ -174,11 +195,11 @@ final class PeerUpdates {
         mayAdvanceMoves = true;
     }
 
-    void hear(Entry told) {
-        if (adoptions.isOutdated(told)) {
+    void applyRecord(Entry received) {
+        if (adoptions.isOutdated(received)) {
             return;
         }
-        Replica.Change change = records.hear(told).orElse(null);
+        Replica.Change change = records.merge(received).orElse(null);
         if (change != null) {
             Entry before = change.before().orElse(null);
             Entry entry = change.after().orElseThrow();
@@ -186,17 +207,17 @@ final class PeerUpdates {
                 giveUp(before, entry);
             }
             children.settle(entry);
-            paused.heard(entry);
-            deployCheck.heard(change);
+            paused.expireIfFromOldRelease(entry);
+            deployCheck.checkNewRecord(change);
         }
-        if (!told.yields() && records.isContested(told.key())) {
-            records.mine(told.key()).ifPresent(mine -> won(mine, told));
+        if (!received.yields() && records.isContested(received.key())) {
+            records.mine(received.key()).ifPresent(mine -> keepWinner(mine, received));
         }
     }
 
     /// Handles a conflict between two copies of a child that the local copy has won.
-    private void won(Entry mine, Entry loser) {
-        names.copyOn(mine.id(), loser.claim().owner());
+    private void keepWinner(Entry mine, Entry loser) {
+        names.addCopyOn(mine.id(), loser.claim().owner());
         fenced.suspect(mine);
         if (mine.state() == ChildState.CRASHED && !loser.crashed() && failover.hasQuorum()) {
             // The losing copy was running and will end. The local copy is paused, so start it.
@@ -213,18 +234,19 @@ final class PeerUpdates {
                 && mine.isHandoff()
                 && !node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)
                 && winner.claim().takeOvers() > mine.claim().takeOvers()) {
-            children.stateLost(mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
+            children.countLostState(
+                    mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
         }
-        children.lost(mine);
+        children.forgetLoser(mine);
         records.giveUp(mine);
         process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));
         moves.drop(mine.key());
     }
 
-    void hear(Tombstone tombstone) {
-        records.hear(tombstone).ifPresent(change -> {
+    void applyTombstone(Tombstone tombstone) {
+        records.merge(tombstone).ifPresent(change -> {
             change.before().filter(records::isMine).ifPresent(mine -> {
-                children.endedElsewhere(mine);
+                children.stopTerminated(mine);
                 moves.drop(mine.key());
             });
             change.after().ifPresent(children::settle);

@@ -4,6 +4,15 @@ import dev.pando.core.Node;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.Slices;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.local.PendingStarts;
+import dev.pando.horde.internal.supervisor.local.SuspendedStates;
+import dev.pando.horde.internal.supervisor.moves.Moves;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.quorum.Guard;
+import dev.pando.horde.internal.supervisor.quorum.QuorumGuard;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +25,7 @@ final class QuorumChanges {
 
     private final Node node;
     private final String supervisor;
+    private final Guard guard;
     private final RecordStore records;
     private final LocalChildren children;
     private final SuspendedStates suspendedStates;
@@ -27,6 +37,7 @@ final class QuorumChanges {
     QuorumChanges(
             Node node,
             String supervisor,
+            Guard guard,
             RecordStore records,
             LocalChildren children,
             SuspendedStates suspendedStates,
@@ -35,6 +46,7 @@ final class QuorumChanges {
             Failover failover) {
         this.node = node;
         this.supervisor = supervisor;
+        this.guard = guard;
         this.records = records;
         this.children = children;
         this.suspendedStates = suspendedStates;
@@ -44,34 +56,39 @@ final class QuorumChanges {
         this.resumptions = new Slices(node.host().clock(), this::resume, () -> {});
     }
 
+    /// Suspends or resumes the children if the quorum has changed.
+    void check() {
+        guard.check(this::suspendAll, this::resumeAll);
+    }
+
     /// Stops all children here. Their records stay, and this node starts them again unless another
     /// one has taken them over by then.
-    void suspendAll(QuorumGuard guard) {
+    private void suspendAll(QuorumGuard quorum) {
         List<Entry> mine = records.mine();
         log.warn(
-                "{} sees {}. Until it sees a majority it runs no children of supervisor '{}'{}",
+                "{} sees {}. Until it sees a majority it runs no workers of supervisor '{}'{}",
                 node,
-                guard,
+                quorum,
                 supervisor,
                 mine.isEmpty() ? "" : ", and stops the " + mine.size() + " that it has");
         if (resumptions.isEmpty()) {
             // Otherwise some states date from the previous loss.
-            suspendedStates.quorumLost();
+            suspendedStates.beginSuspension();
         }
         // In two passes, because the end of one move begins the next.
-        mine.forEach(entry -> children.suspend(entry, guard, suspendedStates));
+        mine.forEach(entry -> children.suspend(entry, quorum, suspendedStates));
         mine.forEach(entry -> moves.drop(entry.key()));
-        pending.ids().forEach(id -> pending.refuse(id, guard.noQuorum()));
+        pending.ids().forEach(id -> pending.refuse(id, quorum.noQuorum()));
     }
 
-    void resumeAll(QuorumGuard guard) {
+    private void resumeAll(QuorumGuard quorum) {
         List<Entry> suspended = records.mine().stream()
                 .filter(entry -> entry.state() == ChildState.SUSPENDED)
                 .toList();
         log.info(
-                "{} sees {}, a majority, and can run children of supervisor '{}'{}",
+                "{} sees {}, a majority, and can run workers of supervisor '{}'{}",
                 node,
-                guard,
+                quorum,
                 supervisor,
                 suspended.isEmpty() ? "" : ". It restarts the " + suspended.size() + " that it had stopped");
         suspended.forEach(entry -> resumptions.add(entry.key()));

@@ -1,27 +1,23 @@
 package dev.pando.horde.internal.supervisor;
 
 import dev.pando.cluster.Cluster;
-import dev.pando.cluster.NodeDown;
-import dev.pando.cluster.NodeUp;
 import dev.pando.cluster.Succession;
 import dev.pando.core.ChildSpec;
-import dev.pando.core.Down;
-import dev.pando.core.Exit;
 import dev.pando.core.ExitReason;
 import dev.pando.core.GenServer;
 import dev.pando.core.HandOver;
-import dev.pando.core.Initialized;
 import dev.pando.core.Name;
-import dev.pando.core.Notice;
-import dev.pando.core.Passivation;
 import dev.pando.core.Pid;
 import dev.pando.core.Registration;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Via;
 import dev.pando.core.internal.lifecycle.Join;
-import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.directory.Gateways;
+import dev.pando.horde.internal.supervisor.local.ChildNames;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,27 +63,7 @@ public record Server(
     @Override
     public Step<SupervisorState> handleInfo(Signal signal, SupervisorState state) {
         succession.step(() -> {
-            switch (signal) {
-                case Initialized(Pid pid) -> state.initialized(pid);
-                case Exit(Pid pid, ExitReason reason) -> state.ended(pid, reason);
-                case Down down -> state.down(down);
-                case NodeUp up -> state.nodeUp(up);
-                case NodeDown down -> state.arrivals().nodeDown(down.node());
-                case Arrivals.Due _ -> state.arrivals().release();
-                case SupervisorState.IntroductionDue _ -> state.introduce();
-                case GracefulShutdown.NodeDrains drains -> state.nodeDrains(drains);
-                case HandOver.Suspended suspended -> state.suspended(suspended);
-                case Moves.ExportsDue due -> state.moves().exportsDue(due);
-                case Moves.FlowTimer timer -> state.moves().timedOut(timer);
-                case Outbox.Due _ -> state.outbox().due();
-                case Outbox.Unsent unsent -> state.unsent(unsent);
-                case Slices.Next next -> next.run();
-                case IdleChildren.Due _ -> state.checkIdle();
-                case PausedChildren.Expired expired -> state.expired(expired);
-                case Passivation.Answer answer -> state.answered(answer);
-                case WorkerNotice notice -> state.noticed(notice);
-                case Notice _ -> {}
-            }
+            state.handleSignal(signal);
             state.afterMessage();
         });
         return Step.noReply(state);

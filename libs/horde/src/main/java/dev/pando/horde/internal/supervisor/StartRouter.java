@@ -8,7 +8,16 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
-import dev.pando.horde.internal.supervisor.SupervisorProtocol.Ensured;
+import dev.pando.horde.internal.supervisor.builds.Specs;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.local.PendingStarts;
+import dev.pando.horde.internal.supervisor.placement.Placer;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.Owner;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Ensured;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +152,8 @@ final class StartRouter {
         } else if (Specs.isReadable(own)) {
             startHere(own, requester);
         } else {
-            String why = "child '" + spec.id() + "' cannot start on " + self + ", where its spec is " + own.behaviour();
+            String why =
+                    "worker '" + spec.id() + "' cannot start on " + self + ", where its spec is " + own.behaviour();
             pending.refuse(requester, spec.id(), new ExitReason.Overloaded(why, 0));
         }
     }
@@ -177,17 +187,17 @@ final class StartRouter {
 
     private void pass(Pid server, ChildSpec spec, Pid requester, int hops) {
         if (requester.equals(Self.pid())) {
-            pending.asked(spec.id(), server);
+            pending.setTarget(spec.id(), server);
         } else {
-            forwarded.passed(new ForwardedRequests.Request(spec.id(), requester, server));
+            forwarded.add(new ForwardedRequests.Request(spec.id(), requester, server));
         }
         peers.outbox().send(server, new SupervisorProtocol.Place(spec, requester, hops + 1));
     }
 
     /// Handles the loss of a server that may be the target of requests.
-    void lost(Pid server) {
-        pending.lost(server);
-        forwarded.lost(server).forEach(request -> pending.askAgain(request.requester(), request.id()));
+    void redirectFrom(Pid server) {
+        pending.clearTarget(server);
+        forwarded.removeSentTo(server).forEach(request -> pending.askAgain(request.requester(), request.id()));
     }
 
     /// Repeats the request for a child whose target is lost.

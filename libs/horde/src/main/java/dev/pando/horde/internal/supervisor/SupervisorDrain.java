@@ -10,6 +10,8 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.internal.lifecycle.NodeDrain;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -61,9 +63,10 @@ public final class SupervisorDrain implements NodeDrain.Part {
     public void finish() {
         if (!handOver(time, true) && runsProcesses()) {
             log.warn(
-                    "{} stops before it has handed over all children of {}: {} are left. Raise SupervisorOptions.drain,"
+                    "{} stops before it has handed over all {} of {}: {} are left. Raise SupervisorOptions.drain,"
                             + " and the grace period of the platform",
                     node,
+                    directory.pluralNoun(),
                     this,
                     childrenHere());
         }

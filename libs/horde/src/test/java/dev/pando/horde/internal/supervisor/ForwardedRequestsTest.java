@@ -20,22 +20,22 @@ class ForwardedRequestsTest {
         Request older = new Request("x", ASKS, LOST);
         Request recent = new Request("y", ASKS, LOST);
         Request other = new Request("z", ASKS, THERE);
-        requests.passed(older);
-        requests.passed(other);
+        requests.add(older);
+        requests.add(other);
         requests.tick();
-        requests.passed(recent);
+        requests.add(recent);
 
-        assertThat(requests.lost(LOST)).containsExactly(older, recent);
-        assertThat(requests.lost(LOST)).isEmpty();
-        assertThat(requests.lost(THERE)).containsExactly(other);
+        assertThat(requests.removeSentTo(LOST)).containsExactly(older, recent);
+        assertThat(requests.removeSentTo(LOST)).isEmpty();
+        assertThat(requests.removeSentTo(THERE)).containsExactly(other);
     }
 
     @Test
     void forwardedRequestExpiresAfterTwoTicks() {
-        requests.passed(new Request("x", ASKS, LOST));
+        requests.add(new Request("x", ASKS, LOST));
         requests.tick();
         requests.tick();
 
-        assertThat(requests.lost(LOST)).isEmpty();
+        assertThat(requests.removeSentTo(LOST)).isEmpty();
     }
 }

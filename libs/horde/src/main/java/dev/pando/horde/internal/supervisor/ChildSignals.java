@@ -1,0 +1,92 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.HandOver;
+import dev.pando.core.Passivation;
+import dev.pando.core.Pid;
+import dev.pando.horde.internal.supervisor.local.ConflictLosers;
+import dev.pando.horde.internal.supervisor.local.IdleChildren;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.local.Merges;
+import dev.pando.horde.internal.supervisor.local.PausedChildren;
+import dev.pando.horde.internal.supervisor.local.SuspendedStates;
+import dev.pando.horde.internal.supervisor.moves.Moves;
+import dev.pando.horde.internal.supervisor.quorum.Guard;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+
+/// Passes a child's exit, exported state or timer to the part that waits for it. Confined to the server's process.
+final class ChildSignals {
+
+    private final RecordStore records;
+    private final IdleChildren idle;
+    private final PausedChildren paused;
+    private final Merges merges;
+    private final ConflictLosers losers;
+    private final Moves moves;
+    private final LocalChildren children;
+    private final SuspendedStates suspendedStates;
+    private final Guard guard;
+    private final PeerUpdates updates;
+
+    ChildSignals(
+            RecordStore records,
+            IdleChildren idle,
+            PausedChildren paused,
+            Merges merges,
+            ConflictLosers losers,
+            Moves moves,
+            LocalChildren children,
+            SuspendedStates suspendedStates,
+            Guard guard,
+            PeerUpdates updates) {
+        this.records = records;
+        this.idle = idle;
+        this.paused = paused;
+        this.merges = merges;
+        this.losers = losers;
+        this.moves = moves;
+        this.children = children;
+        this.suspendedStates = suspendedStates;
+        this.guard = guard;
+        this.updates = updates;
+    }
+
+    void dispatchExit(Pid pid, ExitReason reason) {
+        losers.dropExited(pid, reason);
+        if (!children.applyExit(pid, reason)) {
+            suspendedStates.markLostIfUnexported(pid, reason);
+            guard.markStopped(pid);
+        }
+    }
+
+    void dispatchExport(HandOver.Suspended suspended) {
+        if (!losers.acceptExport(suspended)
+                && !suspendedStates.saveExport(suspended)
+                && !children.stopForOlderState(suspended)) {
+            children.key(suspended.server())
+                    .ifPresent(key -> moves.acceptExport(key, suspended.id(), suspended.outcome()));
+        }
+    }
+
+    /// Handles a child's answer to the request to passivate.
+    void applyPassivationAnswer(Passivation.Answer answer) {
+        idle.applyAnswer(answer);
+        children.key(answer.server()).ifPresent(key -> {
+            if (idle.isEnding(answer.server())) {
+                children.markPassivating(key);
+            }
+            merges.settle(key);
+        });
+    }
+
+    /// Removes the record of a child that crashed too often, once the record has expired; see [PausedChildren].
+    void removeExpired(PausedChildren.Expired expired) {
+        paused.record(expired).ifPresent(entry -> {
+            if (!records.isMine(entry)) {
+                updates.applyTombstone(records.withdrawFor(entry));
+            } else if (!merges.isWaiting(entry.key())) {
+                children.completePassivation(entry);
+            }
+        });
+    }
+}

@@ -1,0 +1,64 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.Inheritance;
+import dev.pando.core.Pid;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.supervisor.local.LocalChildren;
+import dev.pando.horde.internal.supervisor.placement.Placer;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import java.util.Optional;
+import java.util.Set;
+
+/// Applies the end of a move to the child's record, process and waiting requests. Confined to the server's process.
+final class MoveOutcomes {
+
+    private final Peers peers;
+    private final RecordStore records;
+    private final Placer placer;
+    private final LocalChildren children;
+    private final StartRouter router;
+    private final PeerUpdates updates;
+
+    MoveOutcomes(
+            Peers peers,
+            RecordStore records,
+            Placer placer,
+            LocalChildren children,
+            StartRouter router,
+            PeerUpdates updates) {
+        this.peers = peers;
+        this.records = records;
+        this.placer = placer;
+        this.children = children;
+        this.router = router;
+        this.updates = updates;
+    }
+
+    /// Gives up a child that another node has adopted.
+    void giveUp(Entry former, Entry now) {
+        Set<Pid> requesters = children.forgetMoved(former);
+        records.giveUp(former);
+        updates.applyRecord(now);
+        records.show(former.key());
+        requesters.forEach(requester -> router.route(former.spec(), requester, 0));
+    }
+
+    /// Resumes or restarts a child whose move has failed.
+    void keep(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance) {
+        if (pid.isPresent()) {
+            children.resume(entry, pid.get());
+            return;
+        }
+        inheritance.ifPresent(state -> children.inherit(entry.key(), state));
+        if (peers.isLeaving()
+                && !(peers.isLastResort()
+                        && placer.elsewhere(entry.spec(), Set.of()).isEmpty())) {
+            // Another node starts the child once this node is gone.
+            records.change(entry, ChildState.PENDING, Optional.empty());
+        } else {
+            children.launch(entry.key());
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package dev.pando.horde.internal.supervisor;
+
+import dev.pando.core.HybridClock;
+import dev.pando.core.Node;
+import dev.pando.horde.internal.supervisor.moves.Adoptions;
+import dev.pando.horde.internal.supervisor.replication.Replica;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Decides how long a server remembers children that have ended or moved. Confined to the server's process.
+final class Retention {
+
+    /// How long tombstones are kept, and the records of temporary children whose node is lost.
+    private static final Duration TOMBSTONE_RETENTION = Duration.ofMinutes(10);
+    /// How long the tombstones of passivated children are kept.
+    private static final Duration PASSIVATED_RETENTION = Duration.ofSeconds(5);
+
+    private final Node node;
+    private final Replica replica;
+    private final Adoptions adoptions;
+    private final Failover failover;
+
+    Retention(Node node, Replica replica, Adoptions adoptions, Failover failover) {
+        this.node = node;
+        this.replica = replica;
+        this.adoptions = adoptions;
+        this.failover = failover;
+    }
+
+    /// Called every second.
+    void forgetExpired() {
+        failover.forgetUnclaimed(TOMBSTONE_RETENTION);
+        Instant now = node.host().clock().now();
+        long expired = HybridClock.stamp(now.minus(TOMBSTONE_RETENTION));
+        adoptions.forgetFormerOwners(HybridClock.stamp(now.minus(Failover.UPDATE_DELAY_MAX)));
+        replica.forgetTombstones(expired, HybridClock.stamp(now.minus(PASSIVATED_RETENTION)));
+    }
+}

@@ -1,0 +1,224 @@
+package dev.pando.horde.internal.supervisor.directory;
+
+import dev.pando.core.CallObserver;
+import dev.pando.core.Listeners;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.spi.Clock;
+import dev.pando.horde.Arrival;
+import dev.pando.horde.Child;
+import dev.pando.horde.ChildNotice;
+import dev.pando.horde.internal.SupervisorAccess;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import org.jspecify.annotations.Nullable;
+
+/// Lets callers on a node look up children without asking the server, and notifies listeners of each change. Only
+/// the server changes it; any thread may read it.
+public final class ChildDirectory {
+
+    private final String supervisor;
+    private final Listeners listeners;
+    private final Outages outages;
+    private final Readiness readiness;
+    private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
+    /// Children of this node that have been asked to passivate, and have not refused.
+    private final Set<Pid> mayEnd = ConcurrentHashMap.newKeySet();
+
+    /// Since when the server has seen each connected node.
+    private final Map<NodeName, Long> connectedNanos = new ConcurrentHashMap<>();
+
+    private volatile List<Pid> standIns = List.of();
+    private volatile SupervisorAccess.Load load = new SupervisorAccess.Load(0, 0, Duration.ZERO);
+    private volatile @Nullable CallObserver callObserver;
+    private volatile boolean stopped;
+    private volatile boolean introduced;
+    private volatile boolean hasWorkers = true;
+
+    public ChildDirectory(String supervisor, Listeners listeners, Clock clock, Readiness readiness) {
+        this.readiness = readiness;
+        this.outages = new Outages(clock);
+        this.supervisor = supervisor;
+        this.listeners = listeners;
+    }
+
+    public String supervisor() {
+        return supervisor;
+    }
+
+    public boolean hasWorkers() {
+        return hasWorkers;
+    }
+
+    /// The word for a child in logs and messages.
+    public String noun() {
+        return hasWorkers ? "worker" : "shard";
+    }
+
+    public String pluralNoun() {
+        return noun() + "s";
+    }
+
+    public void markAsShards() {
+        hasWorkers = false;
+    }
+
+    public Readiness readiness() {
+        return readiness;
+    }
+
+    public SupervisorAccess.Load load() {
+        return load;
+    }
+
+    public void setLoad(int here, Duration drain) {
+        load = new SupervisorAccess.Load(here, entries.size(), drain);
+    }
+
+    /// Gets the calls of the supervisor's routers on this node.
+    public @Nullable CallObserver callObserver() {
+        return callObserver;
+    }
+
+    public void observeCalls(CallObserver observer) {
+        callObserver = observer;
+    }
+
+    public Outages outages() {
+        return outages;
+    }
+
+    public Map<NodeName, Long> connectedNanos() {
+        return connectedNanos;
+    }
+
+    /// Whether a connected node may still be joining.
+    public boolean isNew(NodeName connected, long nowNanos) {
+        return nowNanos - connectedNanos.getOrDefault(connected, nowNanos) < Join.TIMEOUT.toNanos();
+    }
+
+    /// The servers of other nodes that find children for this node's callers, after a drained server has stopped.
+    public List<Pid> standIns() {
+        return standIns;
+    }
+
+    /// Whether a request can reach a child.
+    public boolean hasRoute() {
+        return !stopped || !standIns.isEmpty();
+    }
+
+    public void markServerStarted() {
+        clear();
+        standIns = List.of();
+        stopped = false;
+        introduced = false;
+    }
+
+    public void markIntroduced() {
+        introduced = true;
+    }
+
+    /// Whether the server has stopped waiting for the rest of its tree.
+    public boolean isIntroduced() {
+        return introduced;
+    }
+
+    public void markServerStopped(List<Pid> others) {
+        standIns = others;
+        stopped = true;
+        clear();
+    }
+
+    /// Forgets a stand-in that has stopped too.
+    public synchronized void dropStandIn(Pid server) {
+        standIns = standIns.stream().filter(other -> !other.equals(server)).toList();
+    }
+
+    private Optional<Entry> get(String id) {
+        return Optional.ofNullable(entries.get(id));
+    }
+
+    /// The node that owns a child; empty if no living node does.
+    public Optional<NodeName> owner(String id) {
+        return get(id).filter(entry -> !entry.isLost())
+                .map(entry -> entry.claim().owner());
+    }
+
+    /// The process of a child, if the child accepts messages.
+    public Optional<Pid> process(String id) {
+        return get(id).filter(Entry::serves).flatMap(Entry::pid);
+    }
+
+    /// Whether a process may have decided to passivate, which its record does not show yet.
+    public boolean mayEnd(Pid pid) {
+        return mayEnd.contains(pid);
+    }
+
+    public void setMayEnd(Pid pid, boolean may) {
+        if (may) {
+            mayEnd.add(pid);
+        } else {
+            mayEnd.remove(pid);
+        }
+    }
+
+    /// How a child came to its node.
+    public Optional<Arrival> arrival(String id) {
+        return get(id).map(Entry::arrival);
+    }
+
+    public List<Child> children() {
+        return entries.values().stream().map(Entry::child).toList();
+    }
+
+    public int countProcessesOn(Node node) {
+        int count = 0;
+        for (Entry entry : entries.values()) {
+            if (entry.pid().isPresent() && node.isHere(entry.pid().get())) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    public int size() {
+        return entries.size();
+    }
+
+    public void put(Entry entry) {
+        outages.update(entry);
+        @Nullable Entry before = entries.put(entry.id(), entry);
+        if (!listeners.isEmpty()) {
+            Child child = entry.child();
+            if (before == null || !child.equals(before.child())) {
+                listeners.tell(new ChildNotice.Changed(supervisor, child));
+            }
+        }
+    }
+
+    public void remove(String id) {
+        outages.remove(id);
+        @Nullable Entry before = entries.remove(id);
+        if (before != null && !listeners.isEmpty()) {
+            listeners.tell(new ChildNotice.Gone(supervisor, before.child()));
+        }
+    }
+
+    /// Forgets all children without notifying listeners. Used when the server starts or ends, while the children
+    /// keep running.
+    private void clear() {
+        connectedNanos.clear();
+        load = new SupervisorAccess.Load(0, 0, Duration.ZERO);
+        entries.clear();
+        mayEnd.clear();
+        outages.clear();
+    }
+}

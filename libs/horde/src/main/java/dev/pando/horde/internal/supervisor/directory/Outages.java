@@ -1,0 +1,127 @@
+package dev.pando.horde.internal.supervisor.directory;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.internal.server.WorkerNotice;
+import dev.pando.core.spi.Clock;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.SupervisorAccess.Finding;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/// The children that are down or unsubscribed, and the states that were lost, for health checks and meters. It
+/// outlives the server. Only the server changes it; any thread may read it.
+public final class Outages {
+
+    /// A start, a move or a failover without a quorum is over within this time.
+    private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
+
+    /// @param cause known only to the child's node
+    private record Outage(Entry child, long sinceNanos, Optional<ExitReason> cause) {
+
+        String describe() {
+            NodeName owner = child.claim().owner();
+            String state = switch (child.state()) {
+                case CRASHED -> "has crashed too often on " + owner;
+                case LOST_OWNER -> "has lost its node " + owner + ", and no other node has taken it over";
+                case SUSPENDED -> "waits for a quorum on " + owner;
+                case STARTING -> "has not finished its start on " + owner;
+                case PENDING, RUNNING, HANDING_OVER, STOPPING -> "waits for its restart on " + owner;
+            };
+            return "'" + child.id() + "' " + state
+                    + cause.map(why -> ": " + why.describe()).orElse("");
+        }
+    }
+
+    private final Clock clock;
+    private final ConcurrentMap<String, Outage> outages = new ConcurrentHashMap<>();
+    /// For each local process, a description of each subscription that it has lost, by its topic.
+    private final ConcurrentMap<Pid, ConcurrentMap<String, String>> unsubscribed = new ConcurrentHashMap<>();
+
+    private final LossLedger losses;
+    private final WorkerSymptoms symptoms;
+
+    public Outages(Clock clock) {
+        this.clock = clock;
+        this.losses = new LossLedger(clock);
+        this.symptoms = new WorkerSymptoms(clock);
+    }
+
+    void update(Entry child) {
+        if (child.serves() || child.state() == ChildState.STOPPING || (child.isLost() && child.isTemporary())) {
+            outages.remove(child.id());
+        } else {
+            Outage known = outages.get(child.id());
+            outages.put(
+                    child.id(),
+                    known == null
+                            ? new Outage(child, clock.nanos(), Optional.empty())
+                            : new Outage(child, known.sinceNanos(), known.cause()));
+        }
+    }
+
+    public void setCause(String id, ExitReason cause) {
+        outages.computeIfPresent(id, (_, known) -> new Outage(known.child(), known.sinceNanos(), Optional.of(cause)));
+    }
+
+    void remove(String id) {
+        outages.remove(id);
+    }
+
+    void clear() {
+        outages.clear();
+        unsubscribed.clear();
+        symptoms.clear();
+    }
+
+    public void addLostSubscription(String id, WorkerNotice.Unsubscribed notice) {
+        unsubscribed
+                .computeIfAbsent(notice.worker(), _ -> new ConcurrentHashMap<>())
+                .put(
+                        notice.topic(),
+                        "'" + id + "' gets no messages of topic '" + notice.topic() + "': " + notice.why());
+    }
+
+    public void removeLostSubscription(Pid worker, String topic) {
+        unsubscribed.computeIfPresent(worker, (_, topics) -> {
+            topics.remove(topic);
+            return topics.isEmpty() ? null : topics;
+        });
+    }
+
+    public void forgetSubscriptions(Pid worker) {
+        unsubscribed.remove(worker);
+    }
+
+    public Optional<Finding> down() {
+        long now = clock.nanos();
+        List<Outage> down = outages.values().stream()
+                .filter(one -> one.child().crashed() || now - one.sinceNanos() >= DOWN_AFTER.toNanos())
+                .toList();
+        return down.stream()
+                .min(Comparator.comparing((Outage one) -> one.cause().isEmpty())
+                        .thenComparing(one -> one.child().id()))
+                .map(example -> new Finding(down.size(), example.describe()));
+    }
+
+    public Optional<Finding> unsubscribed() {
+        return unsubscribed.values().stream()
+                .flatMap(topics -> topics.values().stream())
+                .min(Comparator.naturalOrder())
+                .map(example -> new Finding(unsubscribed.size(), example));
+    }
+
+    public WorkerSymptoms symptoms() {
+        return symptoms;
+    }
+
+    public LossLedger losses() {
+        return losses;
+    }
+}

@@ -1,0 +1,789 @@
+package dev.pando.horde.internal.supervisor.local;
+
+import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Exported;
+import dev.pando.core.From;
+import dev.pando.core.HandOver;
+import dev.pando.core.Inheritance;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Restart;
+import dev.pando.core.Self;
+import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.server.WorkerNotice;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.builds.Specs;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.directory.Outages;
+import dev.pando.horde.internal.supervisor.directory.WorkerSymptoms;
+import dev.pando.horde.internal.supervisor.moves.Adoptions;
+import dev.pando.horde.internal.supervisor.moves.Moves;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.StopReasons;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Terminated;
+import dev.pando.horde.internal.supervisor.protocol.Tombstone;
+import dev.pando.horde.internal.supervisor.quorum.QuorumGuard;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import dev.pando.horde.internal.supervisor.replication.Replica;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/// Starts, restarts and stops the children that this node owns, and answers the callers that wait for them.
+/// Confined to the server's process.
+public final class LocalChildren {
+
+    /// The maximum back-off while a caller waits for the child, after a failed start or an exit that was not the
+    /// child's fault.
+    private static final Duration DELAY_ON_DEMAND = Duration.ofSeconds(1);
+
+    /// How long a child may work off its mailbox before it restarts with the state of an older copy.
+    private static final Duration MAILBOX_TIMEOUT = Duration.ofMinutes(1);
+
+    private final Node node;
+    private final SupervisorOptions options;
+    private final PausedChildren paused;
+    private final ChildNames names;
+    private final RecordStore records;
+    private final PendingStarts pending;
+    private final Merges merges;
+    private final Adoptions adoptions;
+    private final Moves moves;
+    private final IdleChildren idle;
+    private final Specs specs;
+    private final Outages outages;
+    private final WorkerSymptoms symptoms;
+    private final boolean areWorkers;
+    private final String noun;
+    private final LostStates lostStates;
+    private final GroupedLog eventLog;
+    private final Map<Pid, Payload> processes = new LinkedHashMap<>();
+    private final Map<Payload, Local> locals = new LinkedHashMap<>();
+    private int unconfirmedEnds;
+
+    /// The data of a child that is not replicated.
+    private static final class Local {
+        final RestartHistory restarts;
+        /// The supervisor processes, of this node or others, whose callers wait for the child to run.
+        final Set<Pid> requesters = new LinkedHashSet<>(2);
+        /// The requester whose request started the child.
+        Optional<Pid> starter = Optional.empty();
+        final List<From<Terminated>> terminators = new ArrayList<>();
+        /// Its latest process, which may have ended.
+        Optional<Pid> process = Optional.empty();
+        /// The state that the child starts with. It stays until a start has succeeded.
+        Optional<Inheritance> inheritance = Optional.empty();
+        /// The ids of the states that were merged into its initial state, see [Merges].
+        List<Ref> merged = List.of();
+        /// Present if the initial state is that of an older copy.
+        Optional<Token> stateOrigin = Optional.empty();
+        /// Why its last state is gone, until that is counted. Unlike an [Inheritance.Lost], the child is not notified.
+        Optional<String> loss = Optional.empty();
+        /// Whether the child has run before, here or on another node.
+        boolean hasRun;
+        /// When the child restarts ahead of its back-off if a caller is waiting for it.
+        @Nullable
+        EarlyRetry earlyRetry;
+
+        Local(SupervisorOptions options) {
+            restarts = new RestartHistory(options);
+        }
+    }
+
+    /// @param version the version of the child's record during this back-off
+    private record EarlyRetry(long version, long nanos) {}
+
+    public LocalChildren(
+            Node node,
+            SupervisorOptions options,
+            RecordStore records,
+            PendingStarts pending,
+            Merges merges,
+            Adoptions adoptions,
+            Moves moves,
+            IdleChildren idle,
+            PausedChildren paused,
+            ChildNames names,
+            Specs specs,
+            ChildDirectory directory,
+            LostStates lostStates,
+            GroupedLog eventLog) {
+        this.node = node;
+        this.options = options;
+        this.records = records;
+        this.pending = pending;
+        this.merges = merges;
+        this.adoptions = adoptions;
+        this.moves = moves;
+        this.idle = idle;
+        this.paused = paused;
+        this.names = names;
+        this.specs = specs;
+        this.outages = directory.outages();
+        this.symptoms = outages.symptoms();
+        this.areWorkers = directory.hasWorkers();
+        this.noun = directory.noun();
+        this.lostStates = lostStates;
+        this.eventLog = eventLog;
+        merges.restartBy(this::restartWith);
+    }
+
+    private Local local(Payload key) {
+        Local known = locals.get(key);
+        return known != null ? known : locals.computeIfAbsent(key, _ -> new Local(options));
+    }
+
+    private @Nullable Local forget(Payload key) {
+        adoptions.forget(key);
+        paused.forget(key);
+        symptoms.forgetCrashes((String) key.value());
+        return locals.remove(key);
+    }
+
+    private long now() {
+        return node.host().clock().nanos();
+    }
+
+    // ---- starts
+
+    /// Notes that this node has claimed a child.
+    ///
+    /// @param orphan its record, if it ran on another node before
+    public void addClaimed(Payload key, Optional<Entry> orphan) {
+        Local local = local(key);
+        local.hasRun = orphan.isPresent();
+        local.loss = orphan.filter(former -> !former.crashed() && !former.isTemporary())
+                .map(LocalChildren::lossOfNode);
+    }
+
+    private static String lossOfNode(Entry orphan) {
+        return "its node " + orphan.claim().owner() + " has stopped, become unreachable or lost its quorum";
+    }
+
+    /// Counts the state of a temporary child of a lost node. No node restarts it.
+    public void countLostWithNode(Entry orphan) {
+        lostStates.count(orphan.id(), lossOfNode(orphan));
+    }
+
+    /// Registers a server that waits for a child to run.
+    public void await(Payload key, Pid requester) {
+        Local local = local(key);
+        local.requesters.add(requester);
+        EarlyRetry early = local.earlyRetry;
+        if (early != null) {
+            local.earlyRetry = null;
+            Self.sendAfter(
+                    Duration.ofNanos(Math.max(0, early.nanos() - now())),
+                    new SupervisorProtocol.Retry((String) key.value(), early.version()));
+        }
+    }
+
+    /// Starts a child that crashed too often, or refuses the request if the child is still paused.
+    public void startCrashed(Entry entry, Pid requester) {
+        paused.refusal(entry.key()).ifPresentOrElse(reason -> pending.refuse(requester, entry.id(), reason), () -> {
+            awaitStart(entry.key(), requester);
+            launch(entry.key());
+        });
+    }
+
+    /// Starts a child that this node has taken over. A child that crashed too often stays paused, so that
+    /// it does not crash on one node after another.
+    public void startTakenOver(Entry orphan) {
+        Payload key = orphan.key();
+        names.addCopyOn(orphan.id(), orphan.claim().owner());
+        if (orphan.crashed() && local(key).requesters.isEmpty()) {
+            paused.awaitRestart(records.get(key).orElseThrow(), RestartHistory.PAUSE.min());
+        } else {
+            launch(key);
+        }
+    }
+
+    /// As [#await], for the server whose request starts the child.
+    public void awaitStart(Payload key, Pid requester) {
+        await(key, requester);
+        local(key).starter = Optional.of(requester);
+    }
+
+    /// Starts a new child. A second node must know the child's record before callers get the pid, so that the
+    /// child survives the loss of this node. See [RecordStore#whenKnown(Entry, Pid, Runnable)].
+    public void startNew(Payload key, Pid requester) {
+        Entry claimed = records.get(key).orElseThrow();
+        Token claim = claimed.claim().token();
+        records.whenKnown(claimed, requester, () -> reveal(key, claim));
+        launch(claimed);
+    }
+
+    /// Starts a child that another node has handed over.
+    public void startAdopted(SupervisorProtocol.Adopt adopt) {
+        Payload key = adopt.former().key();
+        Local local = local(key);
+        local.hasRun = true;
+        local.merged = adopt.merged();
+        adopt.crashes()
+                .ifPresent(crashes -> symptoms.inheritCrashes(adopt.former().id(), crashes));
+        adopt.former()
+                .pid()
+                .ifPresent(pid -> names.addMovedProcess(adopt.former().id(), pid));
+        local.inheritance = adopt.inheritance();
+        launch(records.get(key).orElseThrow());
+    }
+
+    /// Sets the state with which a child starts next.
+    public void inherit(Payload key, Inheritance inheritance) {
+        local(key).inheritance = Optional.of(inheritance);
+    }
+
+    private Optional<Inheritance> inheritance(Payload key) {
+        return Optional.ofNullable(locals.get(key)).flatMap(local -> local.inheritance);
+    }
+
+    /// What the next node of a child that does not run must know about its state.
+    public Optional<Inheritance> bequest(Entry entry) {
+        Local local = local(entry.key());
+        return local.inheritance.isPresent() || !entry.isHandoff()
+                ? local.inheritance
+                : local.loss.map(why -> new Inheritance.Lost(ExitReason.Other.of(why)));
+    }
+
+    boolean hasInheritedState(Payload key) {
+        return inheritance(key).filter(Inheritance.Of.class::isInstance).isPresent();
+    }
+
+    public void launch(Payload key) {
+        Entry known = records.get(key).orElseThrow();
+        Entry entry = known.with(specs.own(known.spec()));
+        if (entry.spec().behaviour() instanceof WireAccess.Unreadable unreadable) {
+            failStart(known, ExitReason.Other.of(unreadable.why()));
+        } else {
+            launch(entry);
+        }
+    }
+
+    /// @param entry has the spec that this node has just made
+    private void launch(Entry entry) {
+        Payload key = entry.key();
+        try {
+            Local local = local(key);
+            local.earlyRetry = null;
+            paused.forget(key);
+
+            Pid pid = ProcessAccess.get()
+                    .launchWorker(
+                            entry.spec(),
+                            entry.claim().token(),
+                            local.inheritance.filter(_ -> entry.isHandoff()),
+                            symptoms.crashCount(entry.id()),
+                            areWorkers);
+            processes.put(pid, key);
+            local.process = Optional.of(pid);
+            merges.recordInherited(pid, local.merged);
+            records.change(entry, ChildState.STARTING, Optional.of(pid));
+        } catch (IllegalStateException e) {
+            failStart(entry, ExitReason.Other.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    public void markRunning(Pid pid) {
+        Payload key = processes.get(pid);
+        if (key == null) {
+            return;
+        }
+        Entry entry = records.get(key).orElseThrow();
+        if (entry.state() != ChildState.STARTING) {
+            return;
+        }
+        Local local = local(key);
+        local.hasRun = true;
+        local.restarts.recordStart(now());
+        specs.recordVersion(entry.spec());
+        symptoms.forgetFailedStart(entry.id());
+        countIfStateLost(entry);
+        local.inheritance = Optional.empty();
+        local.merged = List.of();
+        Entry started = local.stateOrigin.map(entry::withStateOrigin).orElse(entry);
+        local.stateOrigin = Optional.empty();
+        Entry running = records.change(started, ChildState.RUNNING, Optional.of(pid));
+        adoptions.confirm(running);
+        idle.watch(key, pid);
+        answer(running);
+        moves.wantIfLeaving(running);
+    }
+
+    void countIfStateLost(Entry entry) {
+        Local local = local(entry.key());
+        if (local.inheritance.orElse(null) instanceof Inheritance.Lost(ExitReason reason)) {
+            countLostState(entry, reason);
+        } else if (local.inheritance.isEmpty() && entry.isHandoff()) {
+            local.loss.ifPresent(why -> lostStates.count(entry.id(), why));
+        }
+        local.loss = Optional.empty();
+    }
+
+    public void countLostState(Entry entry, ExitReason reason) {
+        lostStates.count(entry.id(), reason.describe());
+    }
+
+    public void recordNotice(WorkerNotice notice) {
+        key(notice.worker()).map(key -> (String) key.value()).ifPresent(id -> {
+            switch (notice) {
+                case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
+                    lostStates.count(id, "the merge of a second copy has failed: " + reason.describe());
+                case WorkerNotice.Unsubscribed unsubscribed -> outages.addLostSubscription(id, unsubscribed);
+                case WorkerNotice.Resubscribed(Pid worker, String topic) ->
+                    outages.removeLostSubscription(worker, topic);
+            }
+        });
+    }
+
+    /// Resumes a child whose move has failed.
+    public void resume(Entry entry, Pid pid) {
+        answer(records.change(entry, ChildState.RUNNING, Optional.of(pid)));
+    }
+
+    /// Makes a child visible to callers, once another node has confirmed its record.
+    private void reveal(Payload key, Token claim) {
+        records.get(key)
+                .filter(entry -> entry.claim().token().equals(claim) && entry.serves())
+                .ifPresent(running -> {
+                    records.show(key);
+                    answer(running);
+                });
+    }
+
+    /// Notifies the waiting servers that a child runs. This must precede the regular update, which does not say
+    /// which request started the child.
+    private void answer(Entry running) {
+        Local local = local(running.key());
+        for (Pid requester : List.copyOf(local.requesters)) {
+            if (records.mayKnow(requester, running)) {
+                local.requesters.remove(requester);
+                records.markSent(running.key(), requester);
+                pending.answer(
+                        requester,
+                        running,
+                        local.starter.filter(requester::equals).isPresent());
+            }
+        }
+        settle(running);
+    }
+
+    /// If a child is known to run on any node, answers its waiting callers and sends it the states of copies that
+    /// lost a conflict.
+    public void settle(Entry entry) {
+        merges.settle(entry.key());
+        if (pending.isOpen(entry.id())) {
+            records.running(entry.key()).ifPresent(pid -> pending.answer(entry.id(), pid, false));
+        }
+    }
+
+    // ---- ends
+
+    public Optional<Payload> key(Pid process) {
+        return Optional.ofNullable(processes.get(process));
+    }
+
+    /// The process of a child. Its record names none while it stops for a move.
+    private Optional<Pid> process(Entry mine) {
+        return mine.pid()
+                .or(() -> Optional.ofNullable(locals.get(mine.key()))
+                        .flatMap(local -> local.process)
+                        .filter(processes::containsKey));
+    }
+
+    /// Forgets a process that is no longer a child.
+    private @Nullable Payload release(Pid pid) {
+        merges.forget(pid);
+        idle.forget(pid);
+        outages.forgetSubscriptions(pid);
+        return processes.remove(pid);
+    }
+
+    /// Handles the exit of a process.
+    ///
+    /// @return whether it was a child
+    public boolean applyExit(Pid pid, ExitReason reason) {
+        boolean wasIdle = idle.isEnding(pid);
+        Payload key = release(pid);
+        if (key == null) {
+            return false;
+        }
+        Entry entry = records.get(key).orElseThrow();
+        if (!moves.applyExit(key, reason)) {
+            if (wasIdle && !isTerminated(key)) {
+                completePassivation(entry);
+            } else {
+                restartOrEnd(entry, reason);
+                outages.setCause(entry.id(), reason);
+            }
+            moves.finish(key);
+        }
+        return true;
+    }
+
+    /// Handles a passivated child. It starts again on the next request, or at once if it still has to merge the
+    /// state of a copy that lost a conflict.
+    public void completePassivation(Entry entry) {
+        if (merges.isWaiting(entry.key())) {
+            launch(entry.key());
+        } else {
+            Local local = forget(entry.key());
+            records.passivate(entry.key());
+            if (local != null && !local.requesters.isEmpty()) {
+                // Replicate now: the requesting nodes must learn that the child has ended before they ask for a
+                // new one.
+                records.flush();
+                local.requesters.forEach(server -> pending.askAgain(server, entry.id()));
+            }
+        }
+    }
+
+    /// Notes that a child has decided to passivate. From now on, requests for it wait for its successor.
+    public void markPassivating(Payload key) {
+        records.mine(key)
+                .filter(entry -> entry.state() == ChildState.RUNNING)
+                .ifPresent(entry -> records.change(entry, ChildState.STOPPING, entry.pid()));
+    }
+
+    /// Stops a running child and starts it again. That is not counted as a crash.
+    void reload(Entry entry) {
+        stop(entry, entry.pid().orElseThrow(), StopReasons.RELOAD);
+    }
+
+    private void restartWith(Entry running, Exported state, Token began, List<Ref> merged) {
+        Local local = local(running.key());
+        local.inheritance = Optional.of(new Inheritance.Of(state));
+        local.stateOrigin = Optional.of(began);
+        local.merged = merged;
+        eventLog.add(Level.INFO, "restarts", running.id(), "it takes the state of an older copy");
+        Pid pid = running.pid().orElseThrow();
+        records.change(running, ChildState.STOPPING, running.pid());
+        // The suspension only marks the end of the mailbox, whose casts must not be lost.
+        ProcessAccess.get()
+                .suspend(
+                        node,
+                        pid,
+                        node.newRef(),
+                        Self.pid(),
+                        ProcessAccess.Export.withoutWaiting(node, ProcessAccess.Export.Turn.AFTER_MAILBOX));
+        Self.sendAfter(moves.isLeaving() ? ChildSpec.SHUTDOWN : MAILBOX_TIMEOUT, new SupervisorProtocol.Overdue(pid));
+    }
+
+    /// Limits a child's time for its mailbox if it waits to take an older state, which a drain must still move.
+    public void hurryRestart(Entry entry) {
+        if (awaitsOlderState(entry)) {
+            entry.pid().ifPresent(pid -> Self.sendAfter(ChildSpec.SHUTDOWN, new SupervisorProtocol.Overdue(pid)));
+        }
+    }
+
+    private boolean awaitsOlderState(Entry entry) {
+        return mayRestart(entry) && local(entry.key()).stateOrigin.isPresent();
+    }
+
+    /// Stops a suspended process if it waits to restart with the state of an older copy, and returns whether it does.
+    public boolean stopForOlderState(HandOver.Suspended suspended) {
+        Optional<Entry> waiting = key(suspended.server()).flatMap(records::mine).filter(this::awaitsOlderState);
+        waiting.ifPresent(this::reload);
+        return waiting.isPresent();
+    }
+
+    /// Whether a child is stopping only to reload its state or to passivate, and not permanently.
+    private boolean mayRestart(Entry entry) {
+        return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
+    }
+
+    private boolean isTerminated(Payload key) {
+        return !local(key).terminators.isEmpty();
+    }
+
+    private void stop(Entry entry, Pid pid, ExitReason reason) {
+        records.change(entry, ChildState.STOPPING, Optional.of(pid));
+        Self.exit(pid, reason);
+        Self.sendAfter(entry.spec().shutdown(), new SupervisorProtocol.Overdue(pid));
+    }
+
+    private void restartOrEnd(Entry entry, ExitReason reason) {
+        Payload key = entry.key();
+        switch (entry.state()) {
+            case STARTING -> failStart(entry, reason);
+            case STOPPING -> {
+                if (isTerminated(key)) {
+                    end(key);
+                } else {
+                    if (awaitsOlderState(entry) && reason.equals(ExitReason.killed())) {
+                        eventLog.add(
+                                Level.WARN,
+                                "has dropped the mailbox of",
+                                entry.id(),
+                                "it must take the state of an older copy");
+                    }
+                    launch(key);
+                }
+            }
+            case RUNNING, HANDING_OVER, PENDING, CRASHED, SUSPENDED, LOST_OWNER -> {
+                symptoms.countExit(entry.id(), reason);
+                if (Restart.TRANSIENT.after(reason) || StopReasons.isExternal(reason)) {
+                    local(key).loss = Optional.of("it has crashed on " + node + ": " + reason.describe());
+                }
+                if (reason instanceof ExitReason.NameConflict conflict) {
+                    retryAfterLostName(entry, conflict);
+                } else if (StopReasons.isExternal(reason) && !entry.isTemporary()) {
+                    retryAfter(local(key).restarts.delayAfterExternalExit(now()), entry, reason);
+                } else if (!entry.spec().restart().after(reason)) {
+                    // The child has finished its work, so losing its record would do no harm.
+                    records.waiveAck(entry);
+                    countIfStateLost(entry);
+                    end(key);
+                } else if (local(key).restarts.recordCrash(now())) {
+                    countIfStateLost(entry);
+                    paused.pause(entry, local(key).restarts.pause(now()), reason);
+                } else {
+                    restart(entry, reason);
+                }
+            }
+        }
+    }
+
+    /// Handles a child that has lost one of its names to another process. That process is usually another copy of
+    /// the child, whose record this node is about to receive. The local copy is still needed if the other one
+    /// ends.
+    private void retryAfterLostName(Entry entry, ExitReason.NameConflict conflict) {
+        if (entry.isTemporary()) {
+            countIfStateLost(entry);
+            withdraw(entry.key());
+        } else {
+            names.addWinner(entry.id(), conflict.winner());
+            retryAfter(local(entry.key()).restarts.delayAfterLostName(now()), entry, conflict);
+        }
+    }
+
+    /// Handles a failed start. A first start fails the caller's request. Any later start is retried, because the
+    /// supervisor never drops the record of a child that has run.
+    private void failStart(Entry entry, ExitReason reason) {
+        Payload key = entry.key();
+        Local local = local(key);
+        Optional<Adoptions.Adoption> adoption = adoptions.take(key);
+        if (local.hasRun && reason instanceof ExitReason.Normal) {
+            // The child has nothing to do and is not restarted, as under a `Supervisor`.
+            end(key);
+            refuse(local, entry, reason);
+        } else if (adoption.isPresent()) {
+            withdraw(key);
+            // Assume that the child is still on its former owner, until that node reports otherwise.
+            records.merge(adoption.get().former())
+                    .flatMap(Replica.Change::after)
+                    .ifPresent(this::settle);
+            adoptions.reportFailedStart(adoption.get(), reason);
+        } else if (!local.hasRun) {
+            symptoms.addFailedStart(entry.id(), reason);
+            if (reason instanceof ExitReason.Crash) {
+                eventLog.add(Level.WARN, "could not start", entry.id(), reason.describe());
+            }
+            withdraw(key);
+            refuse(local, entry, reason);
+        } else {
+            symptoms.countExit(entry.id(), reason);
+            if (!StopReasons.isExternal(reason)) {
+                // Callers would otherwise time out without learning why. Routers retry this reason.
+                String text = noun + " '" + entry.id() + "' failed to restart on " + node + ": " + reason.describe();
+                refuse(local, entry, new ExitReason.Overloaded(text, 0));
+                if (hasInheritedState(key) && local.restarts.keepsFailingToStart()) {
+                    // The state may be the cause.
+                    inherit(key, new Inheritance.Lost(reason));
+                }
+            }
+            postpone(entry, reason);
+        }
+    }
+
+    private void refuse(Local local, Entry entry, ExitReason reason) {
+        local.requesters.forEach(requester -> pending.refuse(requester, entry.id(), reason));
+    }
+
+    private void postpone(Entry entry, ExitReason reason) {
+        retryAfter(local(entry.key()).restarts.delayAfterFailedStart(), entry, reason);
+    }
+
+    /// Starts a child again without counting a crash. The cause may be gone long before the delay is over, so a
+    /// waiting caller shortens the delay.
+    private void retryAfter(Duration delay, Entry entry, ExitReason reason) {
+        if (delay.isZero()) {
+            launch(entry.key());
+            return;
+        }
+        Local local = local(entry.key());
+        Entry waiting = launchLater(entry, delay, reason);
+        local.earlyRetry = new EarlyRetry(waiting.version(), now() + DELAY_ON_DEMAND.toNanos());
+    }
+
+    private void restart(Entry entry, ExitReason reason) {
+        if (options.backOff().isNone()) {
+            if (reason instanceof ExitReason.Crash) {
+                String loss = entry.isHandoff() ? ". Its state in memory is lost" : "";
+                eventLog.add(Level.WARN, "restarts", entry.id(), reason.describe() + loss);
+            }
+            launch(entry.key());
+        } else {
+            launchLater(entry, local(entry.key()).restarts.delayAfterCrash(now()), reason);
+        }
+    }
+
+    /// @return the record while the child waits
+    private Entry launchLater(Entry entry, Duration delay, ExitReason reason) {
+        Entry waiting = records.change(entry, ChildState.PENDING, Optional.empty());
+        long jitter = node.host().entropy().random().nextLong(delay.toNanos() / 4 + 1);
+        // Another copy of the child holds the child's name, and one of the two copies is about to end.
+        eventLog.add(
+                reason instanceof ExitReason.NameConflict ? Level.DEBUG : Level.WARN,
+                "will retry to start",
+                entry.id(),
+                reason.describe());
+        Self.sendAfter(delay.plusNanos(jitter), new SupervisorProtocol.Retry(entry.id(), waiting.version()));
+        moves.wantIfLeaving(waiting);
+        return waiting;
+    }
+
+    public void retry(String id, long version) {
+        records.mine(new Payload(id))
+                .filter(entry -> entry.version() == version)
+                .ifPresent(entry -> launch(entry.key()));
+    }
+
+    // ---- children that end permanently or move
+
+    /// Permanently stops a child of this node, or an ownerless one.
+    public void terminate(Entry entry, From<Terminated> from) {
+        local(entry.key()).terminators.add(from);
+        Optional<Pid> pid = entry.pid();
+        if (pid.isPresent()) {
+            stop(entry, pid.get(), ExitReason.shutdown());
+        } else {
+            end(entry.key());
+        }
+    }
+
+    /// Ends a child for all nodes.
+    public void end(Payload key) {
+        answerTerminators(records.end(key));
+    }
+
+    /// Gives up this node's ownership of a child whose start has failed. Another node may be running the child.
+    private void withdraw(Payload key) {
+        answerTerminators(records.withdraw(key));
+    }
+
+    private void answerTerminators(Tombstone end) {
+        Local local = forget(end.key());
+        if (local != null && !local.terminators.isEmpty()) {
+            // Answer only after a peer has confirmed the end. Otherwise the loss of this node could bring the
+            // child back.
+            unconfirmedEnds++;
+            records.whenKnown(end, () -> {
+                unconfirmedEnds--;
+                local.terminators.forEach(from -> from.reply(Terminated.DONE));
+            });
+        }
+    }
+
+    /// Whether a caller still waits for a peer to confirm the end of a child.
+    public boolean hasUnconfirmedEnds() {
+        return unconfirmedEnds > 0;
+    }
+
+    /// Stops a local child that another node has terminated.
+    public void stopTerminated(Entry mine) {
+        Optional<Pid> process = process(mine);
+        Local local = forget(mine.key());
+        if (local != null) {
+            local.terminators.forEach(from -> from.reply(Terminated.DONE));
+        }
+        process.ifPresent(pid -> {
+            release(pid);
+            names.addPredecessor(mine.id(), pid);
+            ConflictLosers.end(pid, ExitReason.shutdown(), mine.spec().shutdown());
+        });
+    }
+
+    /// Gives up a child because another node's copy has won the conflict between the two.
+    public void forgetLoser(Entry mine) {
+        // The node that handed the child over still has its state.
+        adoptions
+                .take(mine.key())
+                .ifPresent(adoption -> adoptions.refuse(
+                        adoption, ExitReason.Other.of(node.name() + " has learned of another copy"), false));
+        if (mine.state() == ChildState.PENDING) {
+            countIfStateLost(mine);
+        }
+        process(mine).ifPresent(this::release);
+        Local local = forget(mine.key());
+        if (local != null) {
+            local.terminators.forEach(from -> from.reply(Terminated.ELSEWHERE));
+        }
+    }
+
+    /// Forgets a child that another node has adopted.
+    ///
+    /// @return the servers that wait for it to run
+    public Set<Pid> forgetMoved(Entry mine) {
+        mine.pid().ifPresent(pid -> {
+            release(pid);
+            Self.unlink(pid);
+        });
+        Local local = forget(mine.key());
+        return local == null ? Set.of() : local.requesters;
+    }
+
+    // ---- all at once
+
+    public void sample() {
+        symptoms.sample(node, processes);
+    }
+
+    /// Stops a child, since this node sees too few voters. Its record stays. That is not counted as a failure.
+    public void suspend(Entry entry, QuorumGuard guard, SuspendedStates states) {
+        Duration shutdown = entry.spec().shutdown();
+        if (entry.state() == ChildState.CRASHED && !paused.restartsByItself(entry)) {
+            return;
+        }
+        if (entry.state() == ChildState.STOPPING && isTerminated(entry.key())) {
+            entry.pid().ifPresent(pid -> guard.hurry(pid, shutdown));
+            return;
+        }
+        process(entry).ifPresent(pid -> {
+            release(pid);
+            names.addPredecessor(entry.id(), pid);
+            boolean hasState = entry.serves() || hasInheritedState(entry.key());
+            states.stop(entry, pid, entry.isHandoff() && hasState);
+            guard.awaitStop(pid, shutdown);
+        });
+        if (entry.state() == ChildState.STARTING && !local(entry.key()).hasRun) {
+            failStart(entry, guard.noQuorum());
+        } else {
+            records.change(entry, ChildState.SUSPENDED, Optional.empty());
+        }
+    }
+
+    /// Stops the processes of all children concurrently. Kills those that exceed their shutdown timeout.
+    public void stopProcesses() {
+        Duration longest = Duration.ZERO;
+        for (Payload key : processes.values()) {
+            Duration shutdown = records.get(key).orElseThrow().spec().shutdown();
+            longest = shutdown.compareTo(longest) > 0 ? shutdown : longest;
+        }
+        ConcurrentStop.stopAll(node, processes.keySet(), longest);
+    }
+}

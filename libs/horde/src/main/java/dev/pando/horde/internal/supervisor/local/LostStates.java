@@ -1,0 +1,146 @@
+package dev.pando.horde.internal.supervisor.local;
+
+import dev.pando.cluster.Cluster;
+import dev.pando.core.Dispatchers;
+import dev.pando.core.ExitException;
+import dev.pando.core.Name;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Self;
+import dev.pando.core.internal.LogText;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.WireException;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Scope;
+import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.directory.LossLedger;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Losses;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Losses.Series;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Counts and logs each lost state, and replicates the [LossLedger], so that its warning outlives this node. Confined
+/// to the server's process.
+///
+/// **Invariant.** One node counts a loss: the one on which the child runs `init` again. If no such start follows, it
+/// is the node that drops the state.
+public final class LostStates {
+
+    private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
+
+    /// Reaches some supervisor of a node, whatever its name.
+    private static final Name ANY_SUPERVISOR = new Name("pando.lost-states");
+
+    private final Cluster cluster;
+    private final Node node;
+    private final ChildDirectory directory;
+    private final LossLedger ledger;
+    private final Optional<Scope> scope;
+    private final Peers peers;
+    private final GroupedLog eventLog;
+    /// The series of [#reportAsLastNode], and its count so far.
+    private final Ref lastSeries;
+    private int lastCount;
+
+    public LostStates(
+            Cluster cluster, ChildDirectory directory, Optional<Scope> scope, Peers peers, GroupedLog eventLog) {
+        this.cluster = cluster;
+        this.node = cluster.node();
+        this.directory = directory;
+        this.ledger = directory.outages().losses();
+        this.scope = scope;
+        this.peers = peers;
+        this.eventLog = eventLog;
+        this.lastSeries = node.newRef();
+    }
+
+    /// Called every second, because the supervisor that has registered last may have stopped.
+    public void listen() {
+        if (directory.hasWorkers()) {
+            node.dispatchers().register(ANY_SUPERVISOR, receiver(node, ledger));
+        }
+    }
+
+    private static Dispatchers.Dispatcher receiver(Node node, LossLedger ledger) {
+        return (_, message) -> {
+            if (message instanceof byte[] bytes && node.decode(bytes) instanceof Losses(Series series)) {
+                ledger.merge(series);
+            }
+            return 0;
+        };
+    }
+
+    public void count(String child, String cause) {
+        ledger.count(LogText.text("'" + child + "': " + cause), node.newRef());
+        eventLog.add(Level.WARN, "counts the lost state of", child, cause);
+    }
+
+    /// Counts the state of a copy that has lost a conflict, and that a failure keeps from being merged.
+    void countUnmerged(String child, String cause) {
+        ledger.count(LogText.text("a second copy of '" + child + "': " + cause), node.newRef());
+        eventLog.add(Level.ERROR, "has lost what was done since the partition by its own copy of", child, cause);
+    }
+
+    /// Sends the peers what this node has counted or learned since the last call.
+    public void publish() {
+        ledger.takeChanged().forEach(series -> peers.servers().forEach(server -> send(server, series)));
+    }
+
+    public void sendAllTo(Pid server) {
+        ledger.all().forEach(series -> send(server, series));
+    }
+
+    private void send(Pid server, Series series) {
+        send(server.node(), () -> Self.cast(server, new Losses(series)));
+    }
+
+    /// Reports the states that end with the supervisor's last node to the nodes that remain without it, as after a
+    /// deploy that has renamed it.
+    public void reportAsLastNode(List<Entry> stateful, Duration timeout) {
+        List<NodeName> others = cluster.nodes().stream()
+                .filter(this::isInScope)
+                .filter(other -> peers.on(other).isEmpty() && node.understands(other, Feature.COMPLETE_MOVES))
+                .toList();
+        if (others.isEmpty() || stateful.size() <= lastCount) {
+            return;
+        }
+        lastCount = stateful.size();
+        String last = "'" + stateful.getLast().id() + "': no other node ran supervisor '" + directory.supervisor()
+                + "' when " + node + " stopped";
+        // As bytes, which a node without any supervisor can read and ignore.
+        byte[] losses = node.encode(new Losses(new Series(lastSeries, lastCount, LogText.text(last), 0)));
+        others.forEach(other ->
+                send(other, () -> node.dispatchers().send(other, ANY_SUPERVISOR, directory.supervisor(), losses)));
+        // No process has this name, so each node refuses the call once it has read the report.
+        var _ = node.multiCall(
+                others.stream().map(ANY_SUPERVISOR::on).toList(), new SupervisorProtocol.CatchUp(), timeout);
+    }
+
+    /// The ids of children never leave their scope.
+    private boolean isInScope(NodeName other) {
+        return scope.stream()
+                .allMatch(own -> cluster.labels(other)
+                        .filter(labels -> own.value().equals(labels.get(own.label())))
+                        .isPresent());
+    }
+
+    private void send(NodeName to, Runnable sending) {
+        try {
+            if (node.understands(to, Feature.COMPLETE_MOVES)) {
+                sending.run();
+            }
+        } catch (WireException | ExitException e) {
+            log.warn("{} cannot report lost states to {}: {}", node, to, e.getMessage());
+        }
+    }
+}

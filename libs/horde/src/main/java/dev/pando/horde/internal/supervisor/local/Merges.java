@@ -1,0 +1,327 @@
+package dev.pando.horde.internal.supervisor.local;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Exported;
+import dev.pando.core.HandOver;
+import dev.pando.core.Handoff;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Self;
+import dev.pando.core.Token;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.supervisor.builds.Specs;
+import dev.pando.horde.internal.supervisor.moves.StateMessages;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.Owner;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Merge;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Merged;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Receipt;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.Replica;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// After a conflict between copies of a child, delivers the states of the losing copies to the winning copy, which
+/// merges them. Confined to the server's process.
+///
+/// Delivery is at-least-once. The loser's node holds the state until the winner's node confirms the merge. If that
+/// node loses the child first, the state goes to the next owner. To drop duplicates, each state has an id, and the
+/// winner's node remembers the ids that its process has merged. This list moves with the child.
+///
+/// A first start wins against a copy that has failed over, see
+/// [dev.pando.horde.internal.supervisor.protocol.Claim#beats]. That is right after a partition, whose failover came
+/// later. But a new node may start a child that has long run elsewhere. So without a `merge` of the user, such a
+/// winner restarts with the state of a loser that began earlier. It confirms that state at its next delivery, once
+/// the restart has succeeded.
+public final class Merges {
+
+    private static final Duration HELD_MAX = Duration.ofMinutes(10);
+
+    /// Each move adds an id, so only the latest ones move along.
+    private static final int IDS_MAX = 32;
+
+    /// @param ids the oldest first
+    private record MergedIds(List<Ref> ids, long changedNanos) {}
+
+    private final Node node;
+    private final Replica replica;
+    private final Peers peers;
+    private final Specs specs;
+    private final LostStates lostStates;
+    private final IdleChildren idle;
+    private final StateMessages messages;
+    private final Map<Payload, List<Held>> held = new LinkedHashMap<>();
+    /// The ids of the states that each local process has merged.
+    private final Map<Pid, MergedIds> merged = new LinkedHashMap<>();
+
+    private @Nullable Restarter restarter;
+
+    /// Restarts a local child with the state of another copy. Calling `restore` in its running process would set up
+    /// its timers and subscriptions twice.
+    interface Restarter {
+        void restartWith(Entry running, Exported state, Token began, List<Ref> merged);
+    }
+
+    private static final class Held {
+        /// The record of the losing copy.
+        final Entry copy;
+        final Ref id;
+        final Exported state;
+        /// The ids of other states that were merged into this one.
+        final List<Ref> contained;
+        final long sinceNanos;
+        /// The winner's record at the time when the state was last sent.
+        Optional<Entry> sentFor = Optional.empty();
+
+        Held(Entry copy, Ref id, Exported state, List<Ref> contained, long sinceNanos) {
+            this.copy = copy;
+            this.id = id;
+            this.state = state;
+            this.contained = contained;
+            this.sinceNanos = sinceNanos;
+        }
+    }
+
+    public Merges(
+            Node node,
+            Replica replica,
+            Peers peers,
+            Specs specs,
+            IdleChildren idle,
+            StateMessages messages,
+            LostStates lostStates) {
+        this.node = node;
+        this.replica = replica;
+        this.peers = peers;
+        this.specs = specs;
+        this.idle = idle;
+        this.messages = messages;
+        this.lostStates = lostStates;
+    }
+
+    void restartBy(Restarter children) {
+        restarter = children;
+    }
+
+    // ---- states that this node must deliver
+
+    /// Holds the state of a losing copy until the winner has merged it.
+    ///
+    /// @param contained other states that were merged into it
+    void hold(Entry copy, Ref id, Exported state, List<Ref> contained) {
+        Payload key = copy.key();
+        held.computeIfAbsent(key, _ -> new ArrayList<>())
+                .add(new Held(copy, id, state, contained, node.host().clock().nanos()));
+        settle(key);
+    }
+
+    /// Whether a losing copy's state waits to be merged into this child.
+    public boolean isWaiting(Payload key) {
+        return held.containsKey(key);
+    }
+
+    /// Whether any losing copy's state waits to be merged, and there is another node that may take it.
+    public boolean isWaiting() {
+        return !held.isEmpty() && peers.count() > 0;
+    }
+
+    public void countHeldAsLost() {
+        held.values().stream()
+                .flatMap(List::stream)
+                .forEach(one ->
+                        lostStates.countUnmerged(one.copy.id(), "no node has taken it before " + node + " stopped"));
+        held.clear();
+    }
+
+    /// Delivers the waiting states to a child, if it is running.
+    public void settle(Payload key) {
+        List<Held> states = held.get(key);
+        if (states == null) {
+            return;
+        }
+        states.removeIf(one -> replica.hasEnded(key, one.copy.claim()));
+        // One state may restart the child, so each looks at the current record.
+        states.removeIf(one -> replica.get(key)
+                .filter(entry -> entry.state() == ChildState.RUNNING)
+                .map(running -> pass(one, running))
+                .orElse(false));
+        if (states.isEmpty()) {
+            held.remove(key);
+        }
+    }
+
+    /// @return whether the state no longer has to be held
+    private boolean pass(Held one, Entry running) {
+        Pid pid = running.pid().orElseThrow();
+        if (idle.mayEnd(pid)) {
+            return false;
+        }
+        var receipt = new Receipt(one.id, one.contained, Self.pid(), Optional.of(one.copy.began()));
+        if (node.isHere(pid)) {
+            return merge(running, one.state, receipt);
+        }
+        Optional<Pid> server = peers.on(pid.node());
+        if (server.isEmpty() || one.sentFor.filter(running::equals).isPresent()) {
+            return false;
+        }
+        one.sentFor = Optional.of(running);
+        try {
+            boolean confirms = node.understands(pid.node(), Feature.MERGE_RECEIPTS);
+            messages.send(
+                    server.get(),
+                    running.id(),
+                    one.state,
+                    sent -> new Merge(running.id(), sent, Optional.of(receipt).filter(_ -> confirms)));
+            return !confirms;
+        } catch (WireException e) {
+            lostStates.countUnmerged(
+                    running.id(),
+                    "its state cannot be sent to " + pid.node() + ", where the worker goes on without it: "
+                            + e.getMessage());
+            return true;
+        }
+    }
+
+    /// Drops a state that another node has merged.
+    public void dropConfirmed(Merged answer) {
+        Payload key = new Payload(answer.id());
+        List<Held> states = held.get(key);
+        if (states != null && states.removeIf(one -> one.id.equals(answer.state())) && states.isEmpty()) {
+            held.remove(key);
+        }
+    }
+
+    /// Resends the states that were sent to a lost server.
+    public void markUnsent(Pid server) {
+        held.values()
+                .forEach(states -> states.forEach(one -> one.sentFor =
+                        one.sentFor.filter(entry -> !entry.claim().isOf(server.node(), server.incarnation()))));
+    }
+
+    /// Delivers the states that can be delivered, and drops those that have waited too long. Called every second.
+    ///
+    /// @return children to start again: they were passivated, or crashed too often, before the state of a copy
+    ///     arrived
+    public List<ChildSpec> tick() {
+        long now = node.host().clock().nanos();
+        for (Map.Entry<Payload, List<Held>> each : List.copyOf(held.entrySet())) {
+            Payload key = each.getKey();
+            List<Held> late = each.getValue().stream()
+                    .filter(one -> now - one.sinceNanos > HELD_MAX.toNanos())
+                    .toList();
+            each.getValue().removeAll(late);
+            late.forEach(one -> lostStates.countUnmerged(
+                    one.copy.id(), "no node has run the worker for " + HELD_MAX.toMinutes() + " minutes"));
+            settle(key);
+        }
+        return held.entrySet().stream()
+                .filter(each -> replica.get(each.getKey()).map(Entry::crashed).orElse(true))
+                .map(each -> each.getValue().getFirst().copy)
+                .filter(copy -> !copy.isTemporary())
+                .map(Entry::spec)
+                .toList();
+    }
+
+    // ---- states that are merged here
+
+    /// Merges a state into a child of this node. If the child does not run here, no confirmation is sent. The
+    /// sender will learn where the child runs, and send the state there.
+    public void receive(Merge merge) {
+        Payload key = new Payload(merge.id());
+        Optional<Entry> known = replica.get(key);
+        if (merge.receipt().isEmpty()) {
+            // A sender of release 0.1 does not resend the state, so this node holds it until the child runs.
+            known.ifPresent(entry -> hold(entry, node.newRef(), merge.exported(), List.of()));
+            return;
+        }
+        Receipt receipt = merge.receipt().get();
+        Exported state = messages.complete(receipt.from(), merge.exported());
+        known.filter(entry -> entry.state() == ChildState.RUNNING)
+                .flatMap(Entry::pid)
+                .filter(node::isHere)
+                .ifPresent(pid -> {
+                    ChildSpec spec = known.get().spec();
+                    Optional<String> misreading =
+                            specs.misreading(Owner.of(receipt.from()), Specs.kindOf(spec), state, spec);
+                    if (misreading.isPresent()) {
+                        lostStates.count(
+                                merge.id(), "cannot merge the state of another build's copy: " + misreading.get());
+                    } else if (idle.mayEnd(pid)) {
+                        Entry copy = receipt.began()
+                                .map(known.get()::withStateOrigin)
+                                .orElse(known.get());
+                        hold(copy, receipt.state(), state, receipt.contained());
+                    } else if (!merge(known.get(), state, receipt)) {
+                        return;
+                    }
+                    peers.outbox().send(receipt.from(), new Merged(merge.id(), receipt.state()));
+                });
+    }
+
+    /// @return `false` if the child restarts first
+    private boolean merge(Entry running, Exported state, Receipt receipt) {
+        Pid pid = running.pid().orElseThrow();
+        Set<Ref> before = new LinkedHashSet<>(mergedBy(pid));
+        if (!before.contains(receipt.state())) {
+            boolean dropsOne = hasDefaultMerge(running);
+            if (dropsOne) {
+                lostStates.count(running.id(), "two copies ran, and without a merge method only one state stays");
+            }
+            Optional<Token> earlier = receipt.began().filter(began -> began.compareTo(running.began()) < 0);
+            if (earlier.isPresent() && running.claim().takeOvers() == 0 && dropsOne) {
+                List<Ref> ids = new ArrayList<>(receipt.contained());
+                ids.add(receipt.state());
+                requireNonNull(restarter).restartWith(running, state, earlier.get(), ids);
+                return false;
+            }
+            HandOver.merge(node, pid, state);
+        }
+        before.addAll(receipt.contained());
+        before.add(receipt.state());
+        merged.put(pid, new MergedIds(List.copyOf(before), node.host().clock().nanos()));
+        return true;
+    }
+
+    private static boolean hasDefaultMerge(Entry child) {
+        Class<?> type = child.spec().behaviour().getClass();
+        return child.isHandoff()
+                && WireAccess.get().declaringClass(type, "merge", Object.class, Object.class, int.class)
+                        == Handoff.class;
+    }
+
+    /// Notes the ids of the states that were merged into a process's initial state.
+    void recordInherited(Pid pid, List<Ref> contained) {
+        if (!contained.isEmpty()) {
+            List<Ref> latest = contained.subList(Math.max(0, contained.size() - IDS_MAX), contained.size());
+            merged.put(
+                    pid, new MergedIds(List.copyOf(latest), node.host().clock().nanos()));
+        }
+    }
+
+    /// The ids of the losing copies' states that a process has merged, while a node may still hold one of them.
+    public List<Ref> mergedBy(Pid pid) {
+        MergedIds known = merged.get(pid);
+        return known == null || node.host().clock().nanos() - known.changedNanos() > HELD_MAX.toNanos()
+                ? List.of()
+                : known.ids();
+    }
+
+    /// Forgets a process that is no longer a child.
+    void forget(Pid pid) {
+        merged.remove(pid);
+    }
+}

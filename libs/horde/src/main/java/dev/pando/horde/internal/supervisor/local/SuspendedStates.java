@@ -1,0 +1,130 @@
+package dev.pando.horde.internal.supervisor.local;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.Exported;
+import dev.pando.core.HandOver;
+import dev.pando.core.Inheritance;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Self;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.Sync;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import dev.pando.horde.internal.supervisor.replication.Replica;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// Saves the states of the children that stop because this node has lost its quorum, and decides whether they may
+/// resume with them. Confined to the server's process.
+///
+/// **Problem.** A saved state is stale if another copy of the child has run meanwhile. That copy's record replaces
+/// the one of this node, and so discards the state. But a copy that was passivated or terminated leaves no record.
+///
+/// **Approach.** Each server remembers the latest take-over whose record is gone, and reports it in the initial sync.
+/// A majority confirms each take-over, so the next quorum of this node includes a server that reports it.
+///
+/// **Invariant.** Children resume with their states only if no take-over has both begun and ended without this node.
+public final class SuspendedStates {
+
+    private record Request(Entry child, Ref id) {}
+
+    private final Node node;
+    private final Replica replica;
+    private final RecordStore records;
+    private final LocalChildren children;
+    private final Map<Pid, Request> exporting = new LinkedHashMap<>();
+    private long knownTakeOver;
+    private boolean metOlderRelease;
+
+    public SuspendedStates(Node node, Replica replica, RecordStore records, LocalChildren children) {
+        this.node = node;
+        this.replica = replica;
+        this.records = records;
+        this.children = children;
+    }
+
+    public void beginSuspension() {
+        knownTakeOver = replica.latestTakeOver();
+        metOlderRelease = false;
+    }
+
+    /// Stops the process of a child, once it has exported its state if it has one.
+    void stop(Entry child, Pid pid, boolean hasState) {
+        if (hasState) {
+            var request = new Request(child, node.newRef());
+            exporting.put(pid, request);
+            ProcessAccess.get()
+                    .suspend(node, pid, request.id(), Self.pid(), Export.withoutWaiting(node, Export.Turn.BEFORE_STOP));
+        } else {
+            Self.exit(pid, ExitReason.shutdown());
+        }
+    }
+
+    /// Handles a process that has exported its state or failed to.
+    ///
+    /// @return whether this class had asked for the state
+    public boolean saveExport(HandOver.Suspended answer) {
+        Request request = exporting.get(answer.server());
+        if (request == null || !request.id().equals(answer.id())) {
+            return false;
+        }
+        exporting.remove(answer.server());
+        save(
+                request,
+                switch (answer.outcome()) {
+                    case HandOver.Outcome.Taken(Exported state) -> new Inheritance.Of(state);
+                    case HandOver.Outcome.Refused(ExitReason reason) -> new Inheritance.Lost(reason);
+                });
+        Self.exit(answer.server(), ExitReason.shutdown());
+        return true;
+    }
+
+    /// Handles the exit of a process. A child that was still starting keeps the state that it had inherited.
+    public void markLostIfUnexported(Pid pid, ExitReason reason) {
+        Request request = exporting.remove(pid);
+        if (request != null && !children.hasInheritedState(request.child().key())) {
+            save(
+                    request,
+                    lost("it did not export its state in time when " + node + " lost its quorum: "
+                            + reason.describe()));
+        }
+    }
+
+    private void save(Request request, Inheritance state) {
+        records.mine(request.child().key())
+                .filter(now -> now.claim().equals(request.child().claim()))
+                .ifPresent(now -> children.inherit(now.key(), state));
+    }
+
+    public void recordTakeOvers(Sync.Told end) {
+        end.latestEndedTakeOver()
+                .ifPresentOrElse(
+                        stamp -> {
+                            replica.recordEndedTakeOver(stamp);
+                            node.hybridClock().observe(stamp);
+                        },
+                        () -> metOlderRelease = true);
+    }
+
+    /// Starts a suspended child again, now that this node has synced with a majority.
+    public void resume(Entry child) {
+        Payload key = child.key();
+        if (children.hasInheritedState(key) && (metOlderRelease || replica.latestEndedTakeOver() > knownTakeOver)) {
+            children.inherit(key, lost("another copy may have run while " + node + " had no quorum"));
+        }
+        if (child.isTemporary() && !children.hasInheritedState(key)) {
+            children.countIfStateLost(child);
+            children.end(key);
+        } else {
+            children.launch(key);
+        }
+    }
+
+    private static Inheritance lost(String why) {
+        return new Inheritance.Lost(ExitReason.Other.of(why));
+    }
+}

@@ -1,0 +1,16 @@
+/// Runs the children that this node owns.
+///
+/// - [LocalChildren], [RestartHistory]: start, restart and stop them
+/// - [ConcurrentStop]: stops all their processes when the server ends
+/// - [PendingStarts]: the callers that wait for a child
+/// - [PausedChildren]: children that crashed too often, and restart after a pause
+/// - [IdleChildren]: passivates idle children
+/// - [ChildNames]: lets a starting child reclaim the names of its earlier process
+/// - [ConflictLosers], [Merges]: end the copy that loses after a partition, and save its state
+/// - [FencedChildren]: restarts the durable copy that stays, so that it reads its state again
+/// - [SuspendedStates]: keeps the states of children while there is no quorum
+/// - [LostStates]: counts each lost state once, and replicates the counts
+@NullMarked
+package dev.pando.horde.internal.supervisor.local;
+
+import org.jspecify.annotations.NullMarked;

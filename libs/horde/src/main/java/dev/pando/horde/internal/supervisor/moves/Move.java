@@ -1,0 +1,67 @@
+package dev.pando.horde.internal.supervisor.moves;
+
+import dev.pando.core.Inheritance;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.internal.supervisor.moves.MoveQueue.Wish;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/// One move that has begun. [Moves] drives it.
+final class Move {
+
+    enum Phase {
+        /// The child is asked for its state, and then handles no more messages.
+        SUSPENDING,
+        /// The child stops here first, because it has no state to move.
+        STOPPING,
+        /// The other node is asked to start it.
+        ADOPTING
+    }
+
+    final Payload key;
+    final Token token;
+    final Optional<Pid> pid;
+    final long begunNanos;
+    final Ref suspension;
+    Wish wish;
+    /// The server that is asked to adopt the child.
+    Pid target;
+    /// The nodes that have refused the child in this round.
+    final Set<NodeName> refusedBy = new HashSet<>();
+    /// The nodes on which the child did not start.
+    final Set<NodeName> failedOn = new LinkedHashSet<>();
+
+    int rounds;
+    int exportRefusals;
+    Export.Turn turn = Export.Turn.AFTER_MAILBOX;
+    /// Whether the child will be asked again. It may refuse one request twice.
+    boolean isRetryScheduled;
+    /// Whether the child has refused since the move's timeout was set, and so does not hang.
+    boolean hasAnswered;
+
+    Phase phase;
+    /// Identifies the current phase, so that late messages from an earlier phase are ignored.
+    long step;
+    Optional<Inheritance> inheritance = Optional.empty();
+    /// Whether the child's process has ended during the move.
+    boolean ended;
+
+    Move(Entry entry, Pid target, Wish wish, long begunNanos, Ref suspension, Phase phase) {
+        this.wish = wish;
+        this.begunNanos = begunNanos;
+        this.suspension = suspension;
+        this.key = entry.key();
+        this.target = target;
+        this.token = entry.claim().token();
+        this.pid = entry.pid();
+        this.phase = phase;
+    }
+}

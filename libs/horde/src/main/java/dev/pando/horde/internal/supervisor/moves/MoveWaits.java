@@ -1,0 +1,94 @@
+package dev.pando.horde.internal.supervisor.moves;
+
+import dev.pando.core.Node;
+import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.spi.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// How long [Moves] wait for a busy child, which keeps serving meanwhile. Confined to the server's process.
+///
+/// **Problem.** A deferred reply may be slow work, which a move would destroy, or a long poll, which never ends. And
+/// the platform may kill a node well before its drain's deadline.
+///
+/// **Approach.** Any reply gets a quarter of the drain's time, counted from the request for the move, so that the waits
+/// of a drain run together. Only evident work gets three quarters, see [Export].
+///
+/// **Invariant.** No wait reaches into the last quarter of a shutdown's drain, in which the states move.
+public final class MoveWaits {
+
+    /// The wait for a mailbox, and the shortest one for replies.
+    private static final long BASE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    record Deadlines(long repliesNanos, long workNanos) {
+        Deadlines earliest(Deadlines other) {
+            return new Deadlines(
+                    repliesNanos + Math.min(0, other.repliesNanos - repliesNanos),
+                    workNanos + Math.min(0, other.workNanos - workNanos));
+        }
+    }
+
+    private final Clock clock;
+    private long quarterNanos;
+    private long endNanos;
+
+    public MoveWaits(Clock clock, Duration drain, Duration defaultDrain) {
+        this.clock = clock;
+        this.quarterNanos = nanos(drain.isZero() ? defaultDrain : drain) / 4;
+        this.endNanos = clock.nanos() + Node.FOREVER.toNanos();
+    }
+
+    /// @param drain the time that is left for all moves
+    void limitToDrain(Duration drain) {
+        quarterNanos = Math.min(quarterNanos, nanos(drain) / 4);
+        endNanos = capped(clock.nanos() + 3 * quarterNanos);
+    }
+
+    /// After this time, a move that begins now overtakes its child's mailbox.
+    Duration mailbox() {
+        return Duration.ofNanos(Math.clamp(endNanos - clock.nanos(), 0, baseNanos()));
+    }
+
+    /// How long a busy child keeps its reservation in the [MoveFlow].
+    Duration reservation() {
+        return Duration.ofNanos(baseNanos() / 4);
+    }
+
+    /// The ends of the waits for a move that is requested now.
+    ///
+    /// @param timeout how long a caller waits for the move
+    Deadlines deadlines(Optional<Duration> timeout) {
+        long quarterOfCaller = nanos(timeout.orElse(Node.FOREVER)) / 4;
+        return new Deadlines(
+                clock.nanos() + Math.min(quarterNanos, 2 * quarterOfCaller), clock.nanos() + 3 * quarterOfCaller);
+    }
+
+    Export export(Export.Turn turn, long begunNanos, Deadlines deadlines) {
+        long replies = Math.max(baseNanos(), deadlines.repliesNanos() - begunNanos);
+        long work = Math.clamp(deadlines.workNanos() - begunNanos, baseNanos(), 3 * quarterNanos);
+        return new Export(turn, capped(begunNanos + replies), capped(begunNanos + work));
+    }
+
+    boolean isPastReplies(Export export) {
+        return clock.nanos() - export.repliesUntilNanos() >= 0;
+    }
+
+    /// Shortens a delay so that it misses no deadline of an export.
+    Duration untilNextDeadline(Export export, Duration delay) {
+        long left = (isPastReplies(export) ? export.workUntilNanos() : export.repliesUntilNanos()) - clock.nanos();
+        return left > 0 && left < delay.toNanos() ? Duration.ofNanos(left) : delay;
+    }
+
+    private long baseNanos() {
+        return Math.min(BASE_WAIT_NANOS, 2 * quarterNanos);
+    }
+
+    private long capped(long deadlineNanos) {
+        return deadlineNanos - endNanos < 0 ? deadlineNanos : endNanos;
+    }
+
+    private static long nanos(Duration time) {
+        return Math.min(TimeUnit.NANOSECONDS.convert(time), Node.FOREVER.toNanos());
+    }
+}

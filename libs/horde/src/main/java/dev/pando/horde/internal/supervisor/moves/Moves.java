@@ -1,0 +1,770 @@
+package dev.pando.horde.internal.supervisor.moves;
+
+import dev.pando.core.BackOff;
+import dev.pando.core.ChildSpec;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Exported;
+import dev.pando.core.HandOver;
+import dev.pando.core.Handoff;
+import dev.pando.core.Inheritance;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Notice;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Self;
+import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.internal.server.PackedState;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
+import dev.pando.horde.Arrival;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.CrashSummary;
+import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.moves.Move.Phase;
+import dev.pando.horde.internal.supervisor.moves.MoveQueue.Wish;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.Owner;
+import dev.pando.horde.internal.supervisor.protocol.StopReasons;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Adopt;
+import dev.pando.horde.internal.supervisor.replication.Outbox;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/// Hands children of this node over to other nodes. Confined to the server's process.
+///
+/// 1. A child whose behaviour is a [Handoff] is suspended, and its state is exported. Any other child is stopped.
+/// 2. The other node claims the child, starts it, and confirms that.
+/// 3. This node gives up its claim and the process.
+///
+/// If the other node refuses or does not answer, the child resumes here. A node that is shutting down offers the
+/// same state to the next node instead. It drops the state only if no node accepts it.
+///
+/// [MoveWaits] limits how long a child may work off its mailbox and send its deferred replies.
+/// [MoveFlow] limits how many moves begin at once.
+///
+/// **Invariant.** The former owner's claim wins until that owner gives it up. If the confirmation is lost and both
+/// nodes run the child, the copy on this node wins, as after a partition.
+public final class Moves {
+
+    private static final String LOST = "has lost the state of";
+    /// The back-off between two requests to a child that owes deferred replies.
+    private static final BackOff EXPORT_RETRY = new BackOff(Duration.ofMillis(10), Duration.ofMillis(500));
+    /// The back-off between two rounds of offering a child to all nodes.
+    private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
+    private static final int ROUNDS_MAX = 8;
+
+    /// Outside of a drain, a move aborts at its timeout. So slow moves must not pile up at their target.
+    private static final int OPEN_WITHOUT_DRAIN_MAX = 256;
+
+    /// Beyond this backlog, other nodes learn only of the end of each move, and not of its beginning.
+    private static final int ANNOUNCED_BACKLOG_MAX = 256;
+
+    /// A larger state gains nothing from a batch.
+    private static final int BATCHED_STATE_BYTES_MAX = 4_096;
+
+    /// Timer: see [MoveFlow#skipIfBusy] and [MoveFlow#expire]. The moves of a batch share their timers, which would
+    /// otherwise outnumber their messages.
+    public record FlowTimer(List<Ref> moves, boolean expires) implements Notice {}
+
+    /// Timer: the children of a batch have had their time for their mailboxes.
+    public record ExportsDue(List<ExportDue> exports) implements Notice {}
+
+    record ExportDue(Payload key, long step) {}
+
+    /// The operations of the server that moves need.
+    public interface Context {
+
+        Optional<Entry> mine(Payload key);
+
+        /// Marks a child as moving.
+        ///
+        /// @param announces whether the other nodes learn of that
+        Entry markHandingOver(Entry entry, Optional<Pid> pid, boolean announces);
+
+        /// Whether other nodes may believe that a child still belongs to its previous owner. They would then
+        /// refuse to adopt it from this node.
+        boolean isHeldByFormer(Entry entry);
+
+        /// Whether a child's failover to this node still waits for the voters.
+        boolean isUnconfirmed(Entry entry);
+
+        /// The node for a child, if that is another one.
+        ///
+        /// @param without the nodes to exclude
+        Optional<NodeName> elsewhere(ChildSpec spec, Set<NodeName> without);
+
+        Optional<Pid> server(NodeName node);
+
+        /// The ids of the losing copies' states that a process has merged, see
+        /// [dev.pando.horde.internal.supervisor.local.Merges].
+        List<Ref> mergedBy(Pid pid);
+
+        /// The state with which a child that does not run would start here.
+        Optional<Inheritance> inheritance(Entry entry);
+
+        Optional<CrashSummary> crashes(Entry entry);
+
+        /// Replicates pending changes to the peers now, if a child has one.
+        void flushIfChanged(Payload key);
+
+        /// Gives up a child that another node has adopted.
+        void giveUp(Entry former, Entry now);
+
+        /// Resumes or restarts the child on this node.
+        ///
+        /// @param pid its process, if that is alive
+        /// @param inheritance the state to restart it with otherwise
+        void keep(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance);
+
+        boolean isLeaving();
+    }
+
+    private final Node node;
+    private final Context context;
+    private final Duration timeout;
+    private final GroupedLog eventLog;
+    private final Map<Payload, Move> open = new LinkedHashMap<>();
+    private final MoveQueue queue;
+
+    /// Knows a move by the id of its suspension.
+    private final MoveFlow flow;
+    private final MoveWaits waits;
+    private final StateMessages states;
+    private final Outbox outbox;
+    /// The moves whose wait is over, and that need their reservations again.
+    private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
+    /// The processes that a drain has released, and that may not have forwarded their messages yet.
+    private final List<Pid> released = new ArrayList<>();
+
+    private long steps;
+
+    public Moves(
+            Node node,
+            Context context,
+            MoveFlow flow,
+            MoveWaits waits,
+            StateMessages states,
+            Outbox outbox,
+            Duration timeout,
+            GroupedLog eventLog) {
+        this.node = node;
+        this.context = context;
+        this.flow = flow;
+        this.queue = new MoveQueue(node.host().clock(), context, this::advance);
+        this.waits = waits;
+        this.states = states;
+        this.outbox = outbox;
+        this.timeout = timeout;
+        this.eventLog = eventLog;
+    }
+
+    /// Queues a child for its move.
+    ///
+    /// @param to the target node; empty to let the placement choose
+    /// @param callerTimeout how long a caller waits for the move
+    public void want(Payload key, Optional<NodeName> to, Optional<Duration> callerTimeout) {
+        add(key, new Wish(to, waits.deadlines(callerTimeout), Optional.empty()));
+    }
+
+    /// As [#want], for a move that is not worth a failed call.
+    ///
+    /// @param ifBusy runs if the child stays for that reason, or because its target is not ready
+    void wantUnlessBusy(Payload key, Optional<NodeName> to, Runnable ifBusy) {
+        if (!context.isLeaving()) {
+            add(key, new Wish(to, waits.deadlines(Optional.empty()), Optional.of(ifBusy)));
+        }
+    }
+
+    private void add(Payload key, Wish added) {
+        if (isIdle()) {
+            flow.resetWindows();
+        }
+        if (queue.isEmpty()) {
+            flow.beginBacklog(now());
+        }
+        Move move = open.get(key);
+        Wish known = move == null ? queue.wish(key) : move.wish;
+        if (known != null && added.isOptional()) {
+            return;
+        }
+        Wish wish = known == null ? added : known.and(added);
+        if (move == null) {
+            queue.put(key, wish);
+        } else if (move.phase == Phase.SUSPENDING) {
+            move.wish = wish;
+            wish.to().flatMap(context::server).ifPresent(target -> move.target = target);
+        }
+    }
+
+    /// @param drain the time that is left for all moves
+    public void limitToDrain(Duration drain) {
+        waits.limitToDrain(drain);
+    }
+
+    /// Queues a child for a move if this node is draining and the child may move.
+    public void wantIfLeaving(Entry entry) {
+        if (context.isLeaving() && entry.mayLeave()) {
+            want(entry.key(), Optional.empty(), Optional.empty());
+            advance();
+        }
+    }
+
+    /// Begins the next moves, up to the limit of concurrent moves.
+    public void advance() {
+        List<Ref> hurried = new ArrayList<>();
+        while (!exportsDue.isEmpty() && flow.hasBudget()) {
+            hurry(exportsDue.remove()).ifPresent(hurried::add);
+        }
+        startFlowTimers(hurried);
+
+        List<Move> batch = new ArrayList<>();
+        for (Pid target : queue.placeNext()) {
+            if (flow.admitsBatch(target)) {
+                queue.take(target, this::admits, next -> batch.add(begin(next.child(), next.wish(), next.target())));
+            }
+        }
+        if (!batch.isEmpty()) {
+            startTimers(batch);
+        }
+    }
+
+    private boolean admits(Pid target) {
+        return (context.isLeaving() || open.size() < OPEN_WITHOUT_DRAIN_MAX)
+                && flow.admits(target, queue.size(), now());
+    }
+
+    private long now() {
+        return node.host().clock().nanos();
+    }
+
+    private void startFlowTimers(List<Ref> batch) {
+        if (!batch.isEmpty()) {
+            Self.sendAfter(MoveFlow.BUSY_AFTER, new FlowTimer(batch, false));
+            Self.sendAfter(waits.reservation(), new FlowTimer(batch, true));
+        }
+    }
+
+    private void startTimers(List<Move> batch) {
+        startFlowTimers(batch.stream().map(move -> move.suspension).toList());
+        List<ExportDue> exports = batch.stream()
+                .filter(move -> move.phase == Phase.SUSPENDING)
+                .map(move -> new ExportDue(move.key, move.step))
+                .toList();
+        if (!exports.isEmpty()) {
+            Self.sendAfter(waits.mailbox(), new ExportsDue(exports));
+        }
+    }
+
+    public void applyFlowTimer(FlowTimer timer) {
+        timer.moves().forEach(timer.expires() ? flow::expire : flow::skipIfBusy);
+        advance();
+    }
+
+    /// Handles another node's record of a child. That of a move's target shows that the child is starting there.
+    public void markClaimedByTarget(Entry theirs) {
+        Move move = open.get(theirs.key());
+        if (move != null && theirs.claim().owner().equals(move.target.node())) {
+            flow.markAnswered(move.suspension, now());
+        }
+    }
+
+    private void close(Move move) {
+        open.remove(move.key);
+        flow.remove(move.suspension);
+    }
+
+    /// Removes and returns the processes that have moved away in a drain.
+    public List<Pid> takeReleased() {
+        List<Pid> all = List.copyOf(released);
+        released.clear();
+        return all;
+    }
+
+    /// Begins the moves that had to wait for a former owner or a target. Called after each update from a peer.
+    public void advanceAfterUpdate() {
+        queue.retryEarly();
+        advance();
+    }
+
+    public boolean isLeaving() {
+        return context.isLeaving();
+    }
+
+    public boolean isIdle() {
+        return open.isEmpty() && queue.isEmpty();
+    }
+
+    public boolean isOpen(Payload key) {
+        return open.containsKey(key);
+    }
+
+    /// Runs an action once a child is no longer moving.
+    public void afterwards(Payload key, Runnable what) {
+        if (open.containsKey(key) || queue.wish(key) != null) {
+            queue.afterwards(key, what);
+        } else {
+            what.run();
+        }
+    }
+
+    private Move begin(Entry entry, Wish wish, Pid target) {
+        boolean stateful = entry.spec().behaviour() instanceof Handoff && entry.state() == ChildState.RUNNING;
+        boolean running = entry.state() == ChildState.RUNNING;
+        Phase phase = stateful ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
+        Move move = new Move(entry, target, wish, now(), node.newRef(), phase);
+        move.inheritance = context.inheritance(entry);
+        open.put(entry.key(), move);
+        flow.reserve(move.suspension, move.target, stateful, queue.size());
+        Entry leaving = context.markHandingOver(
+                entry, stateful ? entry.pid() : Optional.empty(), !stateful || queue.size() < ANNOUNCED_BACKLOG_MAX);
+        enter(move, phase);
+        switch (phase) {
+            case SUSPENDING -> suspend(move);
+            case STOPPING -> stop(entry.spec(), move.pid.orElseThrow());
+            case ADOPTING -> send(leaving, move);
+        }
+        return move;
+    }
+
+    private Arrival.Cause cause(Optional<NodeName> wished) {
+        if (context.isLeaving()) {
+            return Arrival.Cause.DRAINED;
+        }
+        return wished.isPresent() ? Arrival.Cause.MOVED : Arrival.Cause.REDISTRIBUTED;
+    }
+
+    private Optional<Pid> another(Entry entry, Set<NodeName> without) {
+        return context.elsewhere(entry.spec(), without).flatMap(context::server);
+    }
+
+    private void enter(Move move, Phase phase) {
+        move.phase = phase;
+        move.step = ++steps;
+        if (phase != Phase.STOPPING && !context.isLeaving()) {
+            startTimeout(move);
+        }
+    }
+
+    private void startTimeout(Move move) {
+        move.hasAnswered = false;
+        Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
+    }
+
+    private static void stop(ChildSpec spec, Pid pid) {
+        Self.exit(pid, StopReasons.MOVE);
+        Self.sendAfter(spec.shutdown(), new SupervisorProtocol.Overdue(pid));
+    }
+
+    private void suspend(Move move) {
+        Export when = mayAbandonReplies(move) ? export(move) : Export.afterAllReplies(node, move.turn);
+        ProcessAccess.get().suspend(node, move.pid.orElseThrow(), move.suspension, Self.pid(), when);
+    }
+
+    private Export export(Move move) {
+        return waits.export(move.turn, move.begunNanos, move.wish.deadlines());
+    }
+
+    /// A target of release 0.5 would handle an unanswered call again.
+    private boolean mayAbandonReplies(Move move) {
+        NodeName target = move.target.node();
+        return !move.wish.isOptional()
+                && (node.understands(target, Feature.PACKED_STATES)
+                        || context.server(target).isEmpty());
+    }
+
+    public void hurryExports(ExportsDue batch) {
+        for (ExportDue due : batch.exports()) {
+            Move move = open.get(due.key());
+            if (move != null && move.step == due.step()) {
+                move.turn = Export.Turn.NEXT;
+                if (!move.isRetryScheduled) {
+                    exportsDue.add(due);
+                }
+            }
+        }
+        advance();
+    }
+
+    private Optional<Ref> hurry(ExportDue due) {
+        Move move = open.get(due.key());
+        if (move == null || move.step != due.step()) {
+            return Optional.empty();
+        }
+        flow.reserve(move.suspension, move.target, true, exportsDue.size());
+        suspend(move);
+        return Optional.of(move.suspension);
+    }
+
+    /// Handles a local child that has exported its state or refused to.
+    public void acceptExport(Payload key, Ref suspension, HandOver.Outcome outcome) {
+        Move move = open.get(key);
+        if (move == null || move.phase != Phase.SUSPENDING || !move.suspension.equals(suspension)) {
+            return;
+        }
+        switch (outcome) {
+            case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
+            case HandOver.Outcome.Refused(ExitReason.Overloaded reason) -> retryExportLater(move, reason);
+            case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
+            case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
+        }
+    }
+
+    private void retryExportLater(Move move, ExitReason reason) {
+        if (!context.isLeaving() && !mayAbandonReplies(move) && waits.isPastReplies(export(move))) {
+            postpone(move, reason);
+            return;
+        }
+        move.hasAnswered = true;
+        if (!move.isRetryScheduled) {
+            move.isRetryScheduled = true;
+            Self.sendAfter(
+                    waits.untilNextDeadline(export(move), EXPORT_RETRY.delay(move.exportRefusals++)),
+                    new SupervisorProtocol.SuspendAgain((String) move.key.value(), move.step));
+        }
+        flow.remove(move.suspension);
+        advance();
+    }
+
+    private void postpone(Move move, ExitReason reason) {
+        stay(move, reason);
+        move.wish.ifBusy().ifPresent(Runnable::run);
+    }
+
+    /// The child loses its state, and starts on the other node once it has ended here.
+    private void stopWithoutState(Move move, ExitReason reason) {
+        logLostState(move, reason);
+        move.inheritance = Optional.of(new Inheritance.Lost(reason));
+        enter(move, Phase.STOPPING);
+        context.mine(move.key).ifPresent(entry -> stop(entry.spec(), move.pid.orElseThrow()));
+    }
+
+    public void suspendAgain(String id, long step) {
+        Move move = open.get(new Payload(id));
+        if (move != null && move.step == step) {
+            move.isRetryScheduled = false;
+            if (waits.isPastReplies(export(move))) {
+                // The waits of a drain end together, and their states must not all be exported at once.
+                exportsDue.add(new ExportDue(move.key, step));
+                advance();
+            } else {
+                suspend(move);
+            }
+        }
+    }
+
+    /// Handles the exit of a child's process. An exit that the move did not cause aborts the move. The caller then
+    /// treats it like any other exit, and calls [#finish].
+    ///
+    /// @return whether the move continues
+    public boolean applyExit(Payload key, ExitReason reason) {
+        Move move = open.get(key);
+        if (move == null) {
+            return false;
+        }
+        move.ended = true;
+        boolean goesOn = context.mine(key)
+                .filter(entry -> switch (move.phase) {
+                    case SUSPENDING -> false;
+                    case STOPPING -> !hasFinished(entry.spec(), reason);
+                    case ADOPTING -> true;
+                })
+                .isPresent();
+        if (!goesOn) {
+            close(move);
+        } else if (move.phase == Phase.STOPPING) {
+            enter(move, Phase.ADOPTING);
+            context.mine(key).ifPresent(entry -> send(entry, move));
+        }
+        return goesOn;
+    }
+
+    /// Whether a child exited because it had finished its work, and not because it was stopped.
+    private static boolean hasFinished(ChildSpec spec, ExitReason reason) {
+        return reason instanceof ExitReason.Normal && !spec.restart().after(reason);
+    }
+
+    /// Runs the actions that waited for a move, and begins the next moves.
+    public void finish(Payload key) {
+        queue.finish(key);
+        advance();
+    }
+
+    private void adopt(Move move, Inheritance inheritance) {
+        context.mine(move.key).ifPresent(entry -> {
+            enter(move, Phase.ADOPTING);
+            move.inheritance = Optional.of(inheritance);
+            send(entry, move);
+        });
+    }
+
+    private void send(Entry entry, Move move) {
+        if (!move.target.equals(context.server(move.target.node()).orElse(null))) {
+            offerElsewhereOrStay(move, new ExitReason.NoConnection(move.target.node()));
+            return;
+        }
+        // Replicate pending changes first, so that no earlier update about the child arrives after this message.
+        context.flushIfChanged(move.key);
+        long bytes = stateBytes(move);
+        flow.markSent(move.suspension, move.target, bytes, now());
+        if (bytes <= BATCHED_STATE_BYTES_MAX
+                && node.understands(move.target.node(), Feature.WORKER_BATCHES)
+                && node.understands(move.target.node(), Feature.PACKED_STATES)) {
+            outbox.send(move.target, offer(entry, move, move.inheritance));
+        } else {
+            sendAlone(entry, move);
+        }
+    }
+
+    /// Handles an offer that fits into no batch.
+    public void resendAlone(Pid target, Adopt offer) {
+        Move move = adopting(offer.former().id(), offer.former().claim().token());
+        if (move != null && move.target.equals(target)) {
+            context.mine(move.key).ifPresent(entry -> sendAlone(entry, move));
+        }
+    }
+
+    private void sendAlone(Entry entry, Move move) {
+        try {
+            if (move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)) {
+                states.send(
+                        move.target,
+                        entry.id(),
+                        state,
+                        sent -> offer(entry, move, Optional.of(new Inheritance.Of(sent))));
+            } else {
+                outbox.sendNow(move.target, offer(entry, move, move.inheritance));
+            }
+        } catch (WireException e) {
+            ExitReason why = ExitReason.Crash.of(e);
+            if (context.isLeaving() && hasState(move)) {
+                logLostState(move, why);
+                adopt(move, new Inheritance.Lost(why));
+            } else {
+                stay(move, why);
+            }
+        }
+    }
+
+    private Adopt offer(Entry entry, Move move, Optional<Inheritance> inheritance) {
+        Optional<CrashSummary> crashes =
+                context.crashes(entry).filter(_ -> node.understands(move.target.node(), Feature.WORKER_ACTIVITY));
+        return new Adopt(entry, inheritance, Self.pid(), merged(move), Optional.of(cause(move.wish.to())), crashes);
+    }
+
+    /// The ids of all states that the child includes when it starts on the target, with the exported one. They
+    /// prevent a double merge: if another copy wins meanwhile, this node also sends that copy the exported state.
+    private List<Ref> merged(Move move) {
+        if (!hasState(move)) {
+            return List.of();
+        }
+        List<Ref> merged = new ArrayList<>(move.pid.isPresent() ? context.mergedBy(move.pid.get()) : List.of());
+        merged.add(move.suspension);
+        return merged;
+    }
+
+    /// The state of a child that was exported for its move.
+    public record Taken(Ref id, Exported state) {}
+
+    public Optional<Taken> taken(Payload key) {
+        Move move = open.get(key);
+        return move != null && move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
+                ? Optional.of(new Taken(move.suspension, state))
+                : Optional.empty();
+    }
+
+    private static long stateBytes(Move move) {
+        return move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
+                        && state.state().value() instanceof PackedState packed
+                ? packed.bytes()
+                : 0;
+    }
+
+    private static boolean hasState(Move move) {
+        return move.inheritance.orElse(null) instanceof Inheritance.Of;
+    }
+
+    /// Completes a move. Call [#advance] afterwards, once for a whole batch.
+    ///
+    /// @return `false` if the move was aborted
+    public boolean complete(Entry now, Token former) {
+        Move move = adopting(now.id(), former);
+        Entry mine = context.mine(now.key()).orElse(null);
+        if (move == null) {
+            return false;
+        }
+        flow.markAnswered(move.suspension, now());
+        reportRestored(move, now);
+        close(move);
+        if (mine != null) {
+            context.giveUp(mine, now);
+        }
+        if (move.pid.isPresent() && !move.ended) {
+            HandOver.release(node, move.pid.get(), move.suspension, now.pid().orElseThrow());
+            if (context.isLeaving()) {
+                released.add(move.pid.get());
+            }
+        }
+        queue.finish(move.key);
+        return true;
+    }
+
+    private void reportRestored(Move move, Entry now) {
+        for (NodeName failed : move.failedOn) {
+            if (hasState(move) && node.understands(failed, Feature.COMPLETE_MOVES)) {
+                context.server(failed)
+                        .ifPresent(server ->
+                                outbox.send(server, new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now))));
+            }
+        }
+    }
+
+    /// @param tried whether the other node has tried to start the child
+    public void applyRefusal(String id, Token former, ExitReason reason, boolean tried) {
+        Move move = adopting(id, former);
+        if (move != null) {
+            flow.markAnswered(move.suspension, now());
+            // A start that has failed for an external cause may succeed in the next round.
+            if (tried && !StopReasons.isExternal(reason)) {
+                move.failedOn.add(move.target.node());
+            }
+            offerElsewhereOrStay(move, reason);
+            if (!tried) {
+                // A new node refuses children until it has a quorum.
+                move.wish.ifBusy().ifPresent(Runnable::run);
+            }
+            advance();
+        }
+    }
+
+    /// Handles a refusal. The child stays here, unless this node is shutting down: then the next node is asked.
+    /// After the last node, a few more rounds follow, because the cause may be temporary.
+    private void offerElsewhereOrStay(Move move, ExitReason reason) {
+        Optional<Entry> entry = context.mine(move.key);
+        if (!context.isLeaving() || entry.isEmpty()) {
+            stay(move, reason);
+            return;
+        }
+        move.refusedBy.add(move.target.node());
+        Set<NodeName> asked = new HashSet<>(move.refusedBy);
+        asked.addAll(move.failedOn);
+        Optional<Pid> next = another(entry.get(), asked);
+        if (next.isPresent()) {
+            move.target = next.get();
+            enter(move, Phase.ADOPTING);
+            send(entry.get(), move);
+        } else if (move.rounds < ROUNDS_MAX
+                && another(entry.get(), move.failedOn).isPresent()) {
+            enter(move, Phase.ADOPTING);
+            move.refusedBy.clear();
+            Self.sendAfter(
+                    ROUND.delay(move.rounds++),
+                    new SupervisorProtocol.OfferAgain((String) move.key.value(), move.step));
+        } else if (hasState(move)
+                && !move.failedOn.isEmpty()
+                && another(entry.get(), Set.of()).isPresent()) {
+            logLostState(move, reason);
+            move.failedOn.clear();
+            move.refusedBy.clear();
+            move.target = another(entry.get(), Set.of()).orElseThrow();
+            adopt(move, new Inheritance.Lost(reason));
+        } else {
+            stay(move, reason);
+        }
+    }
+
+    private void logLostState(Move move, ExitReason reason) {
+        eventLog.add(
+                Level.ERROR,
+                LOST,
+                move.key.value(),
+                "it restarts without its state on another node: " + reason.describe());
+    }
+
+    /// Offers a child again that all nodes have refused.
+    public void offerAgain(String id, long step) {
+        Move move = open.get(new Payload(id));
+        if (move != null && move.step == step) {
+            context.mine(move.key).ifPresent(entry -> {
+                another(entry, move.failedOn).ifPresent(target -> move.target = target);
+                send(entry, move);
+            });
+        }
+    }
+
+    /// Aborts a move that has timed out, so the child stays. A node that is shutting down keeps waiting, because
+    /// the target may be about to start the child. If the target is lost instead, this node learns of that.
+    public void abortIfOverdue(String id, long step) {
+        Move move = open.get(new Payload(id));
+        if (move != null && move.step == step && !context.isLeaving()) {
+            if (move.phase != Phase.SUSPENDING) {
+                stay(move, new ExitReason.Timeout(timeout));
+            } else if (move.hasAnswered || move.isRetryScheduled) {
+                startTimeout(move);
+            } else {
+                postpone(move, new ExitReason.Timeout(timeout));
+            }
+        }
+    }
+
+    /// Handles the loss of a node that may be the target of moves.
+    public void redirectFrom(Pid server) {
+        List.copyOf(open.values()).stream()
+                .filter(move -> move.target.equals(server) && move.phase == Phase.ADOPTING)
+                .forEach(move -> offerElsewhereOrStay(move, new ExitReason.NoConnection(server.node())));
+    }
+
+    /// Cancels a move that still waits for its child, of which no other node knows yet.
+    public void cancelUnlessExported(Payload key) {
+        Move move = open.get(key);
+        if (move != null && move.phase == Phase.SUSPENDING) {
+            stay(move, ExitReason.shutdown("it is terminated"));
+        }
+    }
+
+    /// Cancels the move of a child that this node no longer owns.
+    public void drop(Payload key) {
+        Move move = open.get(key);
+        if (move != null) {
+            close(move);
+        }
+        if (move != null || queue.waitsForFormerOwner(key)) {
+            finish(key);
+        }
+    }
+
+    private void stay(Move move, ExitReason reason) {
+        close(move);
+        // A draining node logs the number of remaining children instead.
+        eventLog.add(
+                context.isLeaving() ? Level.DEBUG : Level.INFO,
+                "could not move, and keeps running,",
+                move.key.value(),
+                reason.describe());
+        context.mine(move.key).ifPresent(entry -> {
+            Optional<Pid> pid = move.pid.filter(_ -> !move.ended);
+            pid.ifPresent(suspended -> HandOver.resume(node, suspended, move.suspension));
+            context.keep(entry, pid, move.inheritance);
+        });
+        finish(move.key);
+    }
+
+    private @Nullable Move adopting(String id, Token token) {
+        Move move = open.get(new Payload(id));
+        return move != null && move.token.equals(token) && move.phase == Phase.ADOPTING ? move : null;
+    }
+}

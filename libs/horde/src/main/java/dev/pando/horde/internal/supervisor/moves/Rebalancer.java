@@ -1,0 +1,114 @@
+package dev.pando.horde.internal.supervisor.moves;
+
+import dev.pando.core.Self;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.Redistribution;
+import dev.pando.horde.internal.supervisor.placement.Placer;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.replication.Peers;
+import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/// Moves children of this node to the nodes that the placement prefers. It does so on request, or with active
+/// [Redistribution] once the membership has been stable for a while. Confined to the server's process.
+public final class Rebalancer {
+
+    private static final Duration STEP_INTERVAL = Duration.ofMillis(100);
+    private static final Duration BUSY_RETRY_INTERVAL = Duration.ofSeconds(30);
+
+    private final Redistribution redistribution;
+    private final Moves moves;
+    private final RecordStore records;
+    private final Peers peers;
+    private final Placer placer;
+    private final Deque<Payload> toLookAt = new ArrayDeque<>();
+    private long changes;
+    private boolean isRetryScheduled;
+
+    public Rebalancer(Redistribution redistribution, Moves moves, RecordStore records, Peers peers, Placer placer) {
+        this.redistribution = redistribution;
+        this.moves = moves;
+        this.records = records;
+        this.peers = peers;
+        this.placer = placer;
+    }
+
+    /// Moves the local children that the placement would now assign to other nodes.
+    ///
+    /// @param dry whether to count them without moving them
+    /// @return their number
+    public int redistribute(boolean dry) {
+        List<Entry> misplaced =
+                records.mine().stream().filter(this::isMisplaced).toList();
+        if (!dry) {
+            misplaced.forEach(entry -> moves.want(entry.key(), Optional.empty(), Optional.empty()));
+            moves.advance();
+        }
+        return misplaced.size();
+    }
+
+    private boolean isMisplaced(Entry entry) {
+        return entry.state() == ChildState.RUNNING && entry.mayLeave() && placer.isMisplaced(entry);
+    }
+
+    /// Notes that a node has joined or left.
+    public void reschedule() {
+        changes++;
+        if (redistribution instanceof Redistribution.Active(int _, Duration settle)) {
+            Self.sendAfter(settle, new SupervisorProtocol.Settled(changes));
+        }
+    }
+
+    /// Begins to move children, unless the members have changed again.
+    public void beginIfSettled(long change) {
+        if (change == changes) {
+            isRetryScheduled = false;
+        }
+        if (change == changes && !peers.isLeaving()) {
+            boolean first = toLookAt.isEmpty();
+            toLookAt.clear();
+            records.mine().forEach(entry -> toLookAt.add(entry.key()));
+            if (first) {
+                step();
+            }
+        }
+    }
+
+    /// Moves the next few children.
+    public void step() {
+        if (redistribution instanceof Redistribution.Active(int perSecond, Duration _)) {
+            int most = (int) Math.max(1, perSecond * STEP_INTERVAL.toMillis() / 1000);
+            for (int begun = 0; begun < most && !toLookAt.isEmpty(); ) {
+                Optional<Entry> next = records.mine(toLookAt.remove()).filter(this::isMisplaced);
+                if (next.isPresent()) {
+                    begun++;
+                    moves.wantUnlessBusy(next.get().key(), Optional.empty(), this::retryLater);
+                }
+            }
+            moves.advance();
+            if (!toLookAt.isEmpty()) {
+                Self.sendAfter(
+                        Duration.ofMillis(Math.max(STEP_INTERVAL.toMillis(), most * 1000L / perSecond)),
+                        new SupervisorProtocol.Rebalance());
+            }
+        }
+    }
+
+    private void retryLater() {
+        if (!isRetryScheduled) {
+            isRetryScheduled = true;
+            Self.sendAfter(BUSY_RETRY_INTERVAL, new SupervisorProtocol.Settled(changes));
+        }
+    }
+
+    /// Stops rebalancing, because this node is draining and hands over all its children.
+    public void stop() {
+        toLookAt.clear();
+    }
+}

@@ -1,0 +1,144 @@
+package dev.pando.horde.internal.supervisor.moves;
+
+import dev.pando.core.Cast;
+import dev.pando.core.Exported;
+import dev.pando.core.Inheritance;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.server.PackedState;
+import dev.pando.core.internal.server.PackedState.Answer;
+import dev.pando.core.wire.Feature;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
+import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Replies;
+import dev.pando.horde.internal.supervisor.replication.Outbox;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.event.Level;
+
+/// Sends and receives exported states so that their kept replies never push them over the largest message. If both do
+/// not fit, the replies go ahead in messages of their own. Confined to the server's process.
+public final class StateMessages {
+
+    private final Node node;
+    private final Outbox outbox;
+    private final GroupedLog eventLog;
+    /// The replies that wait for their state, by their sender.
+    private final Map<Pid, List<Answer>> received = new HashMap<>();
+
+    public StateMessages(Node node, Outbox outbox, GroupedLog eventLog) {
+        this.node = node;
+        this.outbox = outbox;
+        this.eventLog = eventLog;
+    }
+
+    /// @throws WireException if even the state alone cannot be sent
+    public void send(Pid server, String child, Exported state, Function<Exported, Cast> message) {
+        Consumer<Exported> cast =
+                one -> outbox.sendNow(server, message.apply(ProcessAccess.get().readableBy(node, server.node(), one)));
+        try {
+            cast.accept(state);
+        } catch (WireException e) {
+            if (!(state.state().value() instanceof PackedState packed)
+                    || packed.answers().isEmpty()) {
+                throw e;
+            }
+            Consumer<List<Answer>> castWith = answers -> cast.accept(with(state, packed.with(answers)));
+            if (node.understands(server.node(), Feature.COMPLETE_MOVES)) {
+                sendApart(server, packed.answers(), castWith);
+            } else {
+                sendFewer(packed.answers(), castWith);
+                eventLog.add(
+                        Level.WARN,
+                        "has dropped kept replies of",
+                        child,
+                        "the release of " + server.node() + " needs them in one message with the state");
+            }
+        }
+    }
+
+    private void sendApart(Pid server, List<Answer> answers, Consumer<List<Answer>> castWith) {
+        sendAhead(server, answers);
+        try {
+            castWith.accept(List.of());
+        } catch (WireException e) {
+            outbox.sendNow(server, new Replies(Self.pid(), List.of()));
+            throw e;
+        }
+    }
+
+    private void sendAhead(Pid server, List<Answer> answers) {
+        try {
+            outbox.sendNow(server, new Replies(Self.pid(), answers));
+        } catch (WireException _) {
+            int half = answers.size() / 2;
+            if (half == 0) {
+                outbox.sendNow(
+                        server,
+                        new Replies(
+                                Self.pid(),
+                                List.of(Answer.dropped(answers.getFirst().request()))));
+            } else {
+                sendAhead(server, answers.subList(0, half));
+                sendAhead(server, answers.subList(half, answers.size()));
+            }
+        }
+    }
+
+    /// Drops the older half of the values until the message fits, and only then of the ids.
+    private static void sendFewer(List<Answer> all, Consumer<List<Answer>> castWith) {
+        List<Answer> answers = new ArrayList<>(all);
+        int values = answers.size();
+        while (true) {
+            if (values > 0) {
+                values /= 2;
+                answers.subList(0, answers.size() - values).replaceAll(one -> Answer.dropped(one.request()));
+            } else {
+                answers.subList(0, Math.ceilDiv(answers.size(), 2)).clear();
+            }
+            try {
+                castWith.accept(answers);
+                return;
+            } catch (WireException e) {
+                if (answers.isEmpty()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    public void receive(Replies replies) {
+        if (replies.answers().isEmpty()) {
+            received.remove(replies.from());
+        } else {
+            received.computeIfAbsent(replies.from(), _ -> new ArrayList<>()).addAll(replies.answers());
+        }
+    }
+
+    /// A state that has just arrived, with the replies that were sent ahead of it.
+    public Exported complete(Pid from, Exported state) {
+        List<Answer> ahead = received.remove(from);
+        return ahead != null && state.state().value() instanceof PackedState packed
+                ? with(state, packed.with(ahead))
+                : state;
+    }
+
+    public Inheritance complete(Pid from, Inheritance any) {
+        return any instanceof Inheritance.Of(Exported state) ? new Inheritance.Of(complete(from, state)) : any;
+    }
+
+    public void discardFrom(Pid server) {
+        received.remove(server);
+    }
+
+    private static Exported with(Exported state, PackedState packed) {
+        return new Exported(new Payload(packed), state.version(), List.of());
+    }
+}

@@ -1,0 +1,12 @@
+/// Hands children over between living nodes. It reaches the higher layers only through [Moves.Context].
+///
+/// - [Moves], [Move]: the sending side
+/// - [Adoptions]: the receiving side
+/// - [MoveQueue], [MoveFlow]: the moves that wait, and how many are under way
+/// - [MoveWaits]: how long a move waits for a busy child
+/// - [StateMessages]: sends a state and its kept replies within the largest message
+/// - [Rebalancer]: moves children to where placement wants them
+@NullMarked
+package dev.pando.horde.internal.supervisor.moves;
+
+import org.jspecify.annotations.NullMarked;

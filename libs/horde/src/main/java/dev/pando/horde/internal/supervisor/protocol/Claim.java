@@ -1,0 +1,56 @@
+package dev.pando.horde.internal.supervisor.protocol;
+
+import dev.pando.core.NodeName;
+import dev.pando.core.Token;
+import dev.pando.core.wire.WireName;
+
+/// A node's claim to own a child. All nodes choose the same winner among several claims, in whatever order they
+/// receive them.
+///
+/// @param token identifies the claim by its node and its time
+/// @param takeOvers how often the child has failed over to another node since its first start
+/// @param origin the token of the child's last start or failover. A planned move (hand-over) keeps it
+@WireName("dev.pando.horde.Claim")
+public record Claim(Token token, int takeOvers, Token origin) {
+
+    /// Creates the claim for a first start or a failover.
+    public Claim(Token token, int takeOvers) {
+        this(token, takeOvers, token);
+    }
+
+    /// The claim of the node to which the child is handed over. In a conflict with a third node, the new claim is
+    /// as old as this one. In a conflict with this claim it is the younger one, so it loses until the former owner
+    /// gives the child up.
+    public Claim handedOver(Token next) {
+        return new Claim(next, takeOvers, origin);
+    }
+
+    /// Whether the child was handed over by a living node.
+    public boolean isHandedOver() {
+        return !token.equals(origin);
+    }
+
+    public NodeName owner() {
+        return token.node();
+    }
+
+    public boolean isOf(NodeName node, long incarnation) {
+        return token.incarnation() == incarnation && token.node().equals(node);
+    }
+
+    /// Whether this claim wins a conflict between two living owners. Fewer take-overs win, then the older claim,
+    /// then the lower node name, then the earlier incarnation. This order is total, so all nodes choose the same
+    /// winner.
+    public boolean beats(Claim other) {
+        if (takeOvers != other.takeOvers) {
+            return takeOvers < other.takeOvers;
+        }
+        int age = origin.compareTo(other.origin);
+        return age != 0 ? age < 0 : token.compareTo(other.token) < 0;
+    }
+
+    /// Whether this claim came after the other in the history of a key.
+    public boolean follows(Claim other) {
+        return takeOvers != other.takeOvers ? takeOvers > other.takeOvers : token.compareTo(other.token) > 0;
+    }
+}

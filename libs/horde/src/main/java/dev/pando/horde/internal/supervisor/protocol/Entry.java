@@ -1,0 +1,141 @@
+package dev.pando.horde.internal.supervisor.protocol;
+
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Handoff;
+import dev.pando.core.HybridClock;
+import dev.pando.core.Pid;
+import dev.pando.core.Restart;
+import dev.pando.core.Token;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireName;
+import dev.pando.horde.Arrival;
+import dev.pando.horde.Child;
+import dev.pando.horde.ChildState;
+import java.util.Optional;
+
+/// The record of one child. Each node has a copy.
+///
+/// @param key the child's id
+/// @param version the timestamp of the owner's last change. Of two records with the same [Claim], the higher
+///     version is newer
+/// @param pid absent while the child is not meant to run
+/// @param crashed whether the child exceeded its restart intensity, on this owner or on a previous owner that was
+///     lost. See [dev.pando.horde.internal.supervisor.local.PausedChildren]
+/// @param handedOver why the previous owner handed the child over; empty without a hand-over, or from release 0.1
+/// @param stateOrigin the [#began] of the older copy whose state the child has taken, see
+///     [dev.pando.horde.internal.supervisor.local.Merges]
+@WireName("dev.pando.horde.Entry")
+public record Entry(
+        Payload key,
+        Claim claim,
+        long version,
+        ChildSpec spec,
+        ChildState state,
+        Optional<Pid> pid,
+        boolean crashed,
+        Optional<Arrival.Cause> handedOver,
+        Optional<Token> stateOrigin) {
+
+    public Entry(Payload key, Claim claim, long version, ChildSpec spec, ChildState state, Optional<Pid> pid) {
+        this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty(), Optional.empty());
+    }
+
+    /// A later version of the record, with the same owner and [Claim].
+    public Entry changed(long later, ChildState to, Optional<Pid> process) {
+        return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver, stateOrigin);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // only saves a copy
+    public Entry with(ChildSpec other) {
+        return other == spec
+                ? this
+                : new Entry(key, claim, version, other, state, pid, crashed, handedOver, stateOrigin);
+    }
+
+    public Entry withStateOrigin(Token origin) {
+        return new Entry(key, claim, version, spec, state, pid, crashed, handedOver, Optional.of(origin));
+    }
+
+    /// The first start or the failover with which this copy's state began. A failover begins a new state, so earlier
+    /// ones do not make a copy older.
+    public Token began() {
+        return stateOrigin.orElse(claim.origin());
+    }
+
+    public String id() {
+        return (String) key.value();
+    }
+
+    /// The public view of the record.
+    public Child child() {
+        return new Child(id(), claim.owner(), state, pid, claim.takeOvers());
+    }
+
+    /// How the child came to its owner.
+    public Arrival arrival() {
+        Arrival.Cause otherwise = claim.isHandedOver()
+                ? Arrival.Cause.MOVED
+                : claim.takeOvers() > 0 ? Arrival.Cause.TAKEN_OVER : Arrival.Cause.STARTED;
+        return new Arrival(HybridClock.moment(claim.token().stamp()), handedOver.orElse(otherwise));
+    }
+
+    /// Whether no living node owns the child.
+    public boolean isLost() {
+        return state == ChildState.LOST_OWNER;
+    }
+
+    /// Whether the child is never started again.
+    public boolean isTemporary() {
+        return spec.restart() == Restart.TEMPORARY;
+    }
+
+    /// Whether the supervisor may move the child on its own initiative. A temporary child moves only with its
+    /// state.
+    public boolean mayLeave() {
+        return !isTemporary() || isHandoff();
+    }
+
+    public boolean isHandoff() {
+        return spec.behaviour() instanceof Handoff;
+    }
+
+    private boolean hasReadableSpec() {
+        return !(spec.behaviour() instanceof WireAccess.Unreadable);
+    }
+
+    /// Whether the child accepts messages.
+    public boolean serves() {
+        return (state == ChildState.RUNNING || state == ChildState.HANDING_OVER) && pid.isPresent();
+    }
+
+    /// Whether no node runs the child. Such a record loses a conflict against the record of any node that does run
+    /// it.
+    public boolean yields() {
+        return isLost() || state == ChildState.SUSPENDED;
+    }
+
+    public boolean hasOwnerOf(Entry other) {
+        Claim others = other.claim();
+        return claim.isOf(others.owner(), others.token().incarnation());
+    }
+
+    /// The record of this child after the loss of its node.
+    public Entry withoutOwner() {
+        return new Entry(
+                key, claim, version, spec, ChildState.LOST_OWNER, Optional.empty(), crashed, handedOver, stateOrigin);
+    }
+
+    /// Whether this record, which has just arrived, replaces the known one.
+    public boolean replaces(Entry known) {
+        if (claim.token().equals(known.claim.token())) {
+            return isLost()
+                    ? known.isLost() && hasReadableSpec() && !known.hasReadableSpec()
+                    : known.isLost() || version > known.version;
+        }
+        if (yields()) {
+            return known.yields() && claim.follows(known.claim);
+        }
+        return known.yields() || claim.beats(known.claim);
+    }
+}

@@ -1,0 +1,75 @@
+package dev.pando.horde.internal.supervisor.protocol;
+
+import dev.pando.core.NodeName;
+import dev.pando.core.Token;
+import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireName;
+import java.util.Optional;
+
+/// Records that a node's ownership of a child (a [Claim]) has ended, so that no late message brings it back.
+public sealed interface Tombstone {
+
+    Payload key();
+
+    /// The time of the end, and the node that decided it.
+    Token at();
+
+    /// Whether this tombstone ends the given claim of its child.
+    boolean covers(Claim claim);
+
+    /// Whether the child was passivated.
+    default boolean isPassivation() {
+        return this instanceof Withdrawn withdrawn && withdrawn.passivated();
+    }
+
+    /// The slot of this tombstone. Of two tombstones in the same slot, the later one is kept.
+    Grave grave();
+
+    /// The child has ended. This ends every older claim of the child, on any node.
+    @WireName("dev.pando.horde.Tombstone$Ended")
+    record Ended(Payload key, Token at) implements Tombstone {
+        @Override
+        public boolean covers(Claim claim) {
+            return claim.token().stamp() < at.stamp();
+        }
+
+        @Override
+        public Grave grave() {
+            return Grave.of(key);
+        }
+    }
+
+    /// A node has given up its own copy of a child. Copies on other nodes are not affected.
+    ///
+    /// @param passivated whether the child was passivated. Such a tombstone can expire early, because a late
+    ///     update only starts a child that passivates again. Release 0.1 keeps it as long as any other.
+    @WireName("dev.pando.horde.Tombstone$Withdrawn")
+    record Withdrawn(Payload key, Token at, boolean passivated) implements Tombstone {
+
+        public Withdrawn(Payload key, Token at) {
+            this(key, at, false);
+        }
+
+        @Override
+        public boolean covers(Claim claim) {
+            return claim.isOf(at.node(), at.incarnation()) && claim.token().stamp() < at.stamp();
+        }
+
+        @Override
+        public Grave grave() {
+            return Grave.of(key, at);
+        }
+    }
+
+    /// Identifies the slot of a tombstone. Each key has one slot for its end, and one for each incarnation of a
+    /// node that withdraws a claim.
+    record Grave(Payload key, Optional<NodeName> node, long incarnation) {
+        static Grave of(Payload key) {
+            return new Grave(key, Optional.empty(), 0);
+        }
+
+        static Grave of(Payload key, Token token) {
+            return new Grave(key, Optional.of(token.node()), token.incarnation());
+        }
+    }
+}

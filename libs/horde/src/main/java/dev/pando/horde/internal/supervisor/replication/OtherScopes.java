@@ -1,0 +1,186 @@
+package dev.pando.horde.internal.supervisor.replication;
+
+import dev.pando.core.Down;
+import dev.pando.core.ExitReason;
+import dev.pando.core.Name;
+import dev.pando.core.Node;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Ref;
+import dev.pando.core.Self;
+import dev.pando.core.wire.Feature;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.Quorum;
+import dev.pando.horde.Scope;
+import dev.pando.horde.internal.supervisor.directory.Gateways;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.Sync;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The servers of this supervisor that are no peers, because their scope differs. They exchange only introductions
+/// and the names of scopes with this server. Confined to the server's process.
+///
+/// **Problem.** A server with another value of the same label has other children, and is only a gateway to them.
+/// But a server with another label, or with none, is *incompatible*: it may run the same children as this one, and
+/// neither would notice. That is the state of a cluster during a rolling upgrade that adds or removes a scope.
+///
+/// **Approach.** Of two incompatible servers, the younger one starts no children. A server of release 0.2 or
+/// earlier does not know that rule, so it counts as the older one.
+///
+/// **Invariant.** Of the servers that are connected to each other, all that start children have the same label.
+public final class OtherScopes {
+
+    private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
+    private static final Name UNREGISTERED = new Name("pando.unregistered");
+
+    /// @param server absent if a probe has found it
+    /// @param isOlder whether it takes precedence over this server if the two are incompatible
+    private record Other(Optional<Pid> server, Ref monitor, Optional<Scope> scope, boolean isOlder) {}
+
+    /// @param monitor watches the server on the probed node
+    private record Probe(NodeName node, Ref monitor) {}
+
+    private final Node node;
+    private final Name name;
+    private final String supervisor;
+    private final Optional<Scope> scope;
+    private final List<NodeName> voters;
+    private final Peers peers;
+    private final Gateways gateways;
+    private final Map<NodeName, Other> others = new TreeMap<>();
+    /// By the monitor that ends the probe.
+    private final Map<Ref, Probe> probes = new LinkedHashMap<>();
+
+    private Optional<ExitReason> refusal = Optional.empty();
+
+    public OtherScopes(
+            Node node, Name name, String supervisor, Optional<Quorum> quorum, Peers peers, Gateways gateways) {
+        this.node = node;
+        this.name = name;
+        this.supervisor = supervisor;
+        this.scope = gateways.scope();
+        this.voters = quorum.map(Quorum::voters).orElse(List.of());
+        this.peers = peers;
+        this.gateways = gateways;
+    }
+
+    /// Probes which nodes of earlier releases run this supervisor. A scoped server cannot introduce itself to them:
+    /// they would take it for a peer.
+    ///
+    /// A monitor reports only the absence of a process. So a second one follows, on a name that never exists. If
+    /// its `Down` arrives first, the server exists.
+    public void start(List<NodeName> connected) {
+        gateways.reset();
+        for (NodeName other : connected) {
+            if (scope.isPresent() && !node.understands(other, Feature.SCOPES)) {
+                Probe probe = new Probe(other, Self.monitor(name.on(other)));
+                probes.put(Self.monitor(UNREGISTERED.on(other)), probe);
+            }
+        }
+    }
+
+    /// Handles the introduction of a server with another scope.
+    public void addServer(Sync.Introduction introduction) {
+        Pid server = introduction.server();
+        Other known = others.get(server.node());
+        if (known != null && known.server().equals(Optional.of(server))) {
+            return;
+        }
+        boolean knowsScopes = node.understands(server.node(), Feature.SCOPES);
+        if (knowsScopes) {
+            peers.introduceTo(server);
+        }
+        boolean isOlder = !knowsScopes || peers.isOlder(introduction);
+        add(server.node(), new Other(Optional.of(server), Self.monitor(server), introduction.scope(), isOlder));
+        sendKnownScopes(introduction);
+    }
+
+    /// Sends the known scopes to a newly met server that is scoped to the same label, whether it is a peer or not.
+    public void sendKnownScopes(Sync.Introduction to) {
+        if (scope.isPresent() && hasSameLabel(to.scope())) {
+            var known = new Sync.KnownScopes(Self.pid(), gateways.knownScopes());
+            peers.outbox().send(to.server(), new SupervisorProtocol.Synced(known));
+        }
+    }
+
+    public void learn(Sync.KnownScopes known) {
+        gateways.learn(known.scopes());
+    }
+
+    public void applyDown(Down down) {
+        Probe ended = probes.remove(down.ref());
+        if (ended != null && down.reason() instanceof ExitReason.NoProcess) {
+            add(ended.node(), new Other(Optional.empty(), ended.monitor(), Optional.empty(), true));
+        }
+        probes.values().removeIf(probe -> probe.monitor().equals(down.ref()));
+        if (others.values().removeIf(other -> other.monitor().equals(down.ref()))) {
+            refresh();
+        }
+    }
+
+    private void add(NodeName on, Other other) {
+        Optional<Other> replaced = Optional.ofNullable(others.put(on, other));
+        replaced.ifPresent(former -> Self.demonitor(former.monitor()));
+        peers.expectNothingFrom(on);
+        if (!isCompatible(other)) {
+            log.error("{}. The one that started later starts no workers: {}", mismatch(on, other), remedy());
+        } else if (voters.contains(on)) {
+            log.error(
+                    "{} cannot count the voter {} of supervisor '{}', which has {}. Name only voters with {}",
+                    node,
+                    on,
+                    supervisor,
+                    describe(other.scope()),
+                    describe(scope));
+        }
+        refresh();
+    }
+
+    private void refresh() {
+        refusal = others.entrySet().stream()
+                .filter(other -> other.getValue().isOlder() && !isCompatible(other.getValue()))
+                .findFirst()
+                .map(other -> new ExitReason.Overloaded(
+                        mismatch(other.getKey(), other.getValue()) + ", so it starts no workers on " + node + ": "
+                                + remedy(),
+                        0));
+        Map<Pid, Scope> servers = new LinkedHashMap<>();
+        others.values().stream()
+                .filter(this::isCompatible)
+                .forEach(other ->
+                        servers.put(other.server().orElseThrow(), other.scope().orElseThrow()));
+        gateways.update(servers);
+    }
+
+    /// The reason why this node may not start children; empty if it may.
+    public Optional<ExitReason> refusal() {
+        return refusal;
+    }
+
+    private boolean isCompatible(Other other) {
+        return hasSameLabel(other.scope());
+    }
+
+    private boolean hasSameLabel(Optional<Scope> other) {
+        return other.map(Scope::label).equals(scope.map(Scope::label));
+    }
+
+    private String mismatch(NodeName on, Other other) {
+        return "supervisor '" + supervisor + "' has " + describe(scope) + " on " + node + " and "
+                + describe(other.scope()) + " on " + on;
+    }
+
+    private static String remedy() {
+        return "scope it to the same label on all nodes, or give the two supervisors different names";
+    }
+
+    private static String describe(Optional<Scope> scope) {
+        return scope.map(one -> "the scope " + one).orElse("no scope");
+    }
+}

@@ -1,0 +1,402 @@
+package dev.pando.horde.internal.supervisor.replication;
+
+import dev.pando.core.ChildSpec;
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Token;
+import dev.pando.core.wire.Payload;
+import dev.pando.horde.Child;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.SupervisorStatus;
+import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.protocol.Claim;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.protocol.Tombstone;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// Changes the records of children on this node, and publishes each change: to callers here at once, and to the
+/// other nodes in batches. Confined to the server's process.
+///
+/// A caller learns of the start or the end of a child only after another node has confirmed it; see
+/// [ReplicationAcks].
+public final class RecordStore {
+
+    /// How long a change waits, so that it is batched with later ones.
+    private static final Duration FLUSH_DELAY = Duration.ofMillis(5);
+    /// The minimum time between two broadcasts. Each costs every node as much as several starts.
+    private static final Duration BROADCAST_INTERVAL = Duration.ofMillis(20);
+
+    private final Node node;
+    private final Replica replica;
+    private final Peers peers;
+    private final ChildDirectory directory;
+    private final boolean isVoter;
+    private final ReplicationAcks acks;
+    /// Whether a [SupervisorProtocol.Flush] is scheduled.
+    private boolean flushing;
+
+    private long flushedNanos;
+    private long flushedStamp;
+
+    /// @param isVoter whether this node is a voter of the supervisor's quorum
+    public RecordStore(Node node, Replica replica, Peers peers, ChildDirectory directory, boolean isVoter) {
+        this.node = node;
+        this.replica = replica;
+        this.peers = peers;
+        this.directory = directory;
+        this.isVoter = isVoter;
+        this.acks = new ReplicationAcks(peers);
+        this.flushedNanos = node.host().clock().nanos() - BROADCAST_INTERVAL.toNanos();
+    }
+
+    // ---- reads
+
+    public Optional<Entry> get(Payload key) {
+        return replica.get(key);
+    }
+
+    /// Whether this incarnation of the node owns a child.
+    public boolean isMine(Entry entry) {
+        return !entry.isLost() && entry.claim().isOf(node.name(), node.incarnation());
+    }
+
+    public Optional<Entry> mine(Payload key) {
+        Optional<Entry> known = get(key);
+        return known.isPresent() && isMine(known.get()) ? known : Optional.empty();
+    }
+
+    public List<Entry> mine() {
+        return replica.entries().stream().filter(this::isMine).toList();
+    }
+
+    /// The next children of this node after an id, in order of their ids.
+    public List<Child> page(String after, int limit) {
+        return mine().stream()
+                .map(Entry::child)
+                .filter(child -> child.id().compareTo(after) > 0)
+                .sorted(Comparator.comparing(Child::id))
+                .limit(limit)
+                .toList();
+    }
+
+    /// The process of a child, if callers on this node may see it already.
+    public Optional<Pid> running(Payload key) {
+        return get(key).filter(entry -> entry.serves() && mayKnow(Self.pid(), entry))
+                .flatMap(Entry::pid);
+    }
+
+    /// Whether a server may learn that a child runs. The local server must wait until another node has confirmed
+    /// the record, because it would answer its callers. So must a peer in this zone, if another zone is to confirm
+    /// it.
+    public boolean mayKnow(Pid server, Entry running) {
+        Token claim = running.claim().token();
+        return server.equals(Self.pid())
+                ? !acks.isPending(claim)
+                : !(peers.isWithheld(claim) && peers.labels().isInZone(server));
+    }
+
+    /// Whether another node's copy of a child has lost to that of this node, and has not ended yet.
+    public boolean isContested(Payload key) {
+        return replica.isContested(key);
+    }
+
+    public SupervisorStatus status(boolean hasQuorum) {
+        int running = 0;
+        int unsettled = 0;
+        int crashed = 0;
+        int lost = 0;
+        for (Entry entry : replica.entries()) {
+            switch (entry.state()) {
+                case RUNNING, HANDING_OVER, STOPPING -> running++;
+                case STARTING, PENDING, SUSPENDED -> unsettled++;
+                case CRASHED -> crashed++;
+                case LOST_OWNER -> lost++;
+            }
+        }
+        return new SupervisorStatus(peers.count() + 1, running, unsettled, crashed, lost, hasQuorum);
+    }
+
+    // ---- local decisions
+
+    /// Makes this node the owner of a child that has none. Other nodes learn of that from the child's start, which
+    /// follows in the same step.
+    public void claim(ChildSpec spec) {
+        Payload key = new Payload(spec.id());
+        Token token = peers.token(key);
+        Claim claim = replica.nextClaim(key, token);
+        replica.put(new Entry(key, claim, token.stamp(), spec, ChildState.STARTING, Optional.empty()));
+    }
+
+    public Entry change(Entry entry, ChildState state, Optional<Pid> pid) {
+        Entry changed = changeLocally(entry, state, pid);
+        publish(entry.key());
+        return changed;
+    }
+
+    /// As [#change], for a change that other nodes need not see before the next one.
+    private Entry changeLocally(Entry entry, ChildState state, Optional<Pid> pid) {
+        Entry changed = entry.changed(node.hybridClock().nextAfter(entry.version()), state, pid);
+        putLocally(changed);
+        return changed;
+    }
+
+    public void put(Entry entry) {
+        putLocally(entry);
+        publish(entry.key());
+    }
+
+    private void putLocally(Entry entry) {
+        replica.put(entry);
+        if (!entry.serves() || mayKnow(Self.pid(), entry)) {
+            directory.put(entry);
+        }
+    }
+
+    /// Marks a child of this node as moving.
+    ///
+    /// @param announces whether the other nodes learn of that
+    public Entry markHandingOver(Entry entry, Optional<Pid> pid, boolean announces) {
+        return announces
+                ? change(entry, ChildState.HANDING_OVER, pid)
+                : changeLocally(entry, ChildState.HANDING_OVER, pid);
+    }
+
+    /// Publishes the current record of a child to callers on this node.
+    public void show(Payload key) {
+        get(key).ifPresent(directory::put);
+    }
+
+    /// Ends a child for all nodes.
+    ///
+    /// @return the end, for [#whenKnown(Tombstone, Runnable)]
+    public Tombstone end(Payload key) {
+        return remove(new Tombstone.Ended(key, peers.token(key)));
+    }
+
+    /// Gives up this node's ownership of a child whose start has failed. Another node may be running the child.
+    public Tombstone withdraw(Payload key) {
+        return remove(new Tombstone.Withdrawn(key, peers.token(key)));
+    }
+
+    /// Forgets a local child that was passivated.
+    public void passivate(Payload key) {
+        remove(new Tombstone.Withdrawn(key, peers.token(key), true));
+    }
+
+    /// Removes another node's ownership of a child on that node's behalf. The tombstone does not affect later
+    /// claims, and is the same whichever node creates it.
+    public Tombstone withdrawFor(Entry theirs) {
+        Token claim = theirs.claim().token();
+        Tombstone withdrawn =
+                new Tombstone.Withdrawn(theirs.key(), new Token(claim.stamp() + 1, claim.node(), claim.incarnation()));
+        peers.queueTombstone(withdrawn);
+        flushLater();
+        return withdrawn;
+    }
+
+    private Tombstone remove(Tombstone tombstone) {
+        Payload key = tombstone.key();
+        get(key).ifPresent(this::forgetAck);
+        replica.remove(tombstone);
+        directory.remove((String) key.value());
+        peers.queueTombstone(tombstone);
+        flushLater();
+        return tombstone;
+    }
+
+    /// Gives up this node's claim of a child that another node owns now.
+    public void giveUp(Entry mine) {
+        Payload key = mine.key();
+        forgetAck(mine);
+        Tombstone withdrawn = new Tombstone.Withdrawn(key, peers.token(key));
+        replica.merge(withdrawn);
+        peers.queueTombstone(withdrawn);
+        publish(key);
+    }
+
+    // ---- updates from other nodes
+
+    /// Applies another node's record of a child. If the owner was lost while the record was in transit, the child
+    /// becomes ownerless.
+    ///
+    /// @return empty if that changes nothing
+    public Optional<Replica.Change> merge(Entry received) {
+        if (received.isLost() && isGivenUp(received)) {
+            return Optional.empty();
+        }
+        Entry entry = received.isLost() || peers.hasOwnerOf(received) ? received : received.withoutOwner();
+        Optional<Replica.Change> change = replica.merge(entry);
+        if (change.isPresent()) {
+            node.hybridClock().observe(entry.claim().token().stamp());
+            directory.put(entry);
+            if (isVoter && entry.claim().takeOvers() > 0) {
+                passOn(entry, change.get());
+            }
+        }
+        return change;
+    }
+
+    /// Whether a record describes a child that this server once owned and has since dropped. A partitioned node
+    /// may have missed its end.
+    private boolean isGivenUp(Entry received) {
+        return received.claim().isOf(node.name(), node.incarnation())
+                && peers.hasOwnerOf(received)
+                && get(received.key()).isEmpty();
+    }
+
+    /// On a voter, forwards the update that another node has taken over a child. Otherwise a node that sees the
+    /// voters, but not the new owner yet, would take the child over too.
+    private void passOn(Entry entry, Replica.Change change) {
+        boolean isNew = change.before()
+                .filter(before -> before.claim().equals(entry.claim()))
+                .isEmpty();
+        if (isNew) {
+            publish(entry.key());
+        }
+    }
+
+    /// Applies a tombstone: a child has ended, or another node has given up its claim.
+    ///
+    /// @return empty if that changes nothing
+    public Optional<Replica.Change> merge(Tombstone tombstone) {
+        node.hybridClock().observe(tombstone.at().stamp());
+        Optional<Replica.Change> change = replica.merge(tombstone);
+        change.ifPresent(applied -> {
+            applied.before().ifPresent(entry -> {
+                forgetAck(entry);
+                directory.remove(entry.id());
+            });
+            applied.after().ifPresent(directory::put);
+        });
+        return change;
+    }
+
+    /// Marks the children of a lost server as ownerless.
+    ///
+    /// @return their new records
+    public List<Entry> orphan(Pid server) {
+        List<Entry> orphans = replica.orphan(server.node(), server.incarnation());
+        orphans.forEach(directory::put);
+        return orphans;
+    }
+
+    /// Called when a peer has sent all its records. Any child that the peer once owned and has not reported has
+    /// ended meanwhile.
+    public void forgetUnreported(Pid server) {
+        replica.orphans().stream()
+                .filter(orphan -> orphan.isLost()
+                        && orphan.claim().isOf(server.node(), server.incarnation())
+                        && peers.hasOwnerOf(orphan))
+                .forEach(orphan -> forget(orphan.key()));
+    }
+
+    /// Forgets an ownerless child without notifying other nodes.
+    public void forget(Payload key) {
+        replica.forget(key);
+        directory.remove((String) key.value());
+    }
+
+    // ---- updates to other nodes
+
+    private void publish(Payload key) {
+        peers.queueChange(key);
+        flushLater();
+    }
+
+    /// Schedules the next batch of changes.
+    void flushLater() {
+        if (!flushing) {
+            flushing = true;
+            long next = flushedNanos
+                    + BROADCAST_INTERVAL.toNanos()
+                    - node.host().clock().nanos();
+            Self.sendAfter(Duration.ofNanos(Math.max(next, FLUSH_DELAY.toNanos())), new SupervisorProtocol.Flush());
+        }
+    }
+
+    /// Sends the scheduled batch.
+    public void flush() {
+        flushing = false;
+        flushedNanos = node.host().clock().nanos();
+        acks.sendAcks();
+        if (peers.flush(flushedStamp)) {
+            flushLater();
+        }
+        flushedStamp = node.hybridClock().highest();
+    }
+
+    /// Runs an action once another node has confirmed a child that this node has claimed; at once if there is no
+    /// other node.
+    ///
+    /// @param requester the server that asked for the child. If it is a witness, no other is asked: it is about to
+    ///     receive the record and will confirm it.
+    public void whenKnown(Entry claimed, Pid requester, Runnable known) {
+        Token claim = claimed.claim().token();
+        if (peers.labels().excludesZone()) {
+            peers.withhold(claim);
+        }
+        acks.expect(claim, peers.update(List.of(claimed), List.of()), () -> {
+            if (peers.release(claim)) {
+                publish(claimed.key());
+            }
+            known.run();
+        });
+        if (!peers.labels().witnesses().contains(requester)) {
+            acks.ask(claim);
+        }
+    }
+
+    /// Runs an action once another node has confirmed the end of a child; at once if there is no other node.
+    public void whenKnown(Tombstone end, Runnable known) {
+        peers.flush();
+        acks.expect(end.at(), peers.update(List.of(), List.of(end)), known);
+        acks.ask(end.at());
+    }
+
+    /// See [Peers#markSent].
+    public void markSent(Payload key, Pid server) {
+        peers.markSent(key, server);
+    }
+
+    /// Confirms a child's record to its owner with the next batch.
+    public void ackLater(Entry received) {
+        peers.on(received.claim().owner()).ifPresent(owner -> {
+            acks.ackLater(owner, received.claim().token());
+            flushLater();
+        });
+    }
+
+    /// Handles another node's confirmation of a local decision.
+    public void confirm(Token of) {
+        acks.confirm(of);
+    }
+
+    public void reportUnsent(Token of, Outbox.Unsent unsent) {
+        acks.reportUnsent(of, unsent);
+    }
+
+    /// Stops waiting for a confirmation. Losing the record of a child that should not run does no harm.
+    public void waiveAck(Entry entry) {
+        acks.confirm(entry.claim().token());
+    }
+
+    private void forgetAck(Entry entry) {
+        acks.drop(entry.claim().token());
+        peers.release(entry.claim().token());
+    }
+
+    /// Requests all missing confirmations again. Called when a node is lost.
+    public void askAgain() {
+        acks.askAgain();
+    }
+
+    /// Requests overdue confirmations again. Called every second.
+    public void askOverdue() {
+        acks.askOverdue();
+    }
+}

@@ -1,0 +1,14 @@
+/// Gives each server of a supervisor the records of all children.
+///
+/// - [Replica]: one node's copy of all records, and the rules by which copies converge
+/// - [RecordStore]: changes records and publishes the changes
+/// - [Peers], [InitialSync]: the servers on other nodes, which get all records first and then the changes
+/// - [Arrivals]: holds first starts back until a new node has sent its records
+/// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them
+/// - [Outbox], [Refusal]: send messages in order and in batches, and the reason for a refusal
+/// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
+/// - [PeerLabels]: chooses the witnesses, the peers that are asked for that confirmation
+@NullMarked
+package dev.pando.horde.internal.supervisor.replication;
+
+import org.jspecify.annotations.NullMarked;
