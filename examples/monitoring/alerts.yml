@@ -24,7 +24,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.node }} sees no majority of the voters, and runs no children"
+          summary: "{{ $labels.node }} sees no majority of the voters, and runs no workers"
           description: "Start or reconnect the voters that `pando status` lists as missing."
 
       - alert: PandoNotReady
@@ -131,7 +131,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "{{ $labels.node }} is drained, and runs no children"
+          summary: "{{ $labels.node }} is drained, and runs no workers"
           description: "Undrain it in the console when the maintenance is over."
 
       - alert: PandoNodeSilent
