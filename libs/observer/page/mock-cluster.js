@@ -98,7 +98,7 @@ export class MockCluster {
         const acts = {
             drain: ({ node }) => {
                 const count = this.#of(node).length;
-                return [`${count} children of ${node} move to ${this.#open().length - 1} nodes`, count, () => {
+                return [`${count} workers of ${node} move to ${this.#open().length - 1} nodes`, count, () => {
                     this.#nodes.get(node).drained = true;
                     this.#rehome(node, "DRAINED");
                 }];
@@ -108,7 +108,7 @@ export class MockCluster {
                 const old = this.#children.get(child);
                 this.#assign(old, old.node, "STARTED");
             }],
-            redistribute: () => [`${this.#spread(true)} children move to the node that the placement names`, this.#spread(true), () => this.#spread()],
+            redistribute: () => [`${this.#spread(true)} workers move to the node that the placement names`, this.#spread(true), () => this.#spread()],
             stop: ({ pid }) => [`The process ${pid} stops; its supervisor may start it again`, 1, () => {}],
             "remove-voter": ({ registry, node }) => [`${node} no longer votes in ${registry}; 2 voters are left`, 1, () => {
                 this.#voters = this.#voters.filter((each) => each !== node);

@@ -63,6 +63,8 @@ public final class Gateways {
         return known.stream().map(value -> new Scope(label(), value)).toList();
     }
 
+    /// Adds to the known scopes.
+    ///
     /// @param scopes have the label of this node's scope
     public void learn(List<Scope> scopes) {
         scopes.forEach(theirs -> known.add(theirs.value()));

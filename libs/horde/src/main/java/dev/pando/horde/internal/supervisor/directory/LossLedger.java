@@ -35,6 +35,8 @@ public final class LossLedger {
         this.clock = clock;
     }
 
+    /// Counts a state that this node has lost.
+    ///
     /// @param freshId is used if this loss begins a series
     public synchronized void count(String description, Ref freshId) {
         expire();

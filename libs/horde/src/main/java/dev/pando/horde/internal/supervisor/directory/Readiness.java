@@ -37,6 +37,8 @@ public final class Readiness {
         this.server = server;
     }
 
+    /// Publishes the result of comparing the builds.
+    ///
     /// @param isMember whether the node has workers or peers. Otherwise it may just not have found its cluster yet
     public synchronized void update(Optional<String> halt, Optional<String> warning, boolean isMember) {
         this.halt = halt;

@@ -211,6 +211,8 @@ public final class Moves {
         }
     }
 
+    /// Shortens the waits for busy children, because the node stops.
+    ///
     /// @param drain the time that is left for all moves
     public void limitToDrain(Duration drain) {
         waits.limitToDrain(drain);
@@ -633,6 +635,8 @@ public final class Moves {
         }
     }
 
+    /// Offers a refused child again, or aborts its move.
+    ///
     /// @param tried whether the other node has tried to start the child
     public void applyRefusal(String id, Token former, ExitReason reason, boolean tried) {
         Move move = adopting(id, former);

@@ -39,6 +39,8 @@ public final class StateMessages {
         this.eventLog = eventLog;
     }
 
+    /// Sends a state with its kept replies.
+    ///
     /// @throws WireException if even the state alone cannot be sent
     public void send(Pid server, String child, Exported state, Function<Exported, Cast> message) {
         Consumer<Exported> cast =

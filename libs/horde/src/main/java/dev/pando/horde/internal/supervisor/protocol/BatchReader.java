@@ -47,6 +47,8 @@ public final class BatchReader {
         this.fields = batch.fields();
     }
 
+    /// Returns the messages of a batch, in their order.
+    ///
     /// @throws WireException if the batch is damaged
     public static List<SupervisorProtocol> unpack(Batch batch) {
         var in = new BatchReader(batch);
