@@ -82,8 +82,9 @@
     <!-- Many tests provoke warnings. Their logs go to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <pando.test.jvm/>
-    <!-- Most test JVMs end before the second compiler and a parallel collector pay off. -->
-    <pando.waiting.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</pando.waiting.speed>
+    <!-- Most test JVMs end before the second compiler and a parallel collector pay off.
+         Each growth of a smaller metaspace would cost a full collection. -->
+    <pando.waiting.speed>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m</pando.waiting.speed>
     <pando.test.speed>${pando.waiting.speed}</pando.test.speed>
     <!-- Maven looks this name up in the toolchain. -->
     <pando.java>java</pando.java>
@@ -104,6 +105,9 @@
     <pando.tier>1</pando.tier>
     <pando.excluded.tests>(slow &amp; !quick) | thorough</pando.excluded.tests>
     <pando.excluded.its>!quick | thorough</pando.excluded.its>
+    <pando.only.quick>true</pando.only.quick>
+    <!-- Failsafe starts a JVM even to find no quick test. A module that has one overrides this. -->
+    <skipITs>${pando.only.quick}</skipITs>
     <!-- Lets Pando schedule processes, and have carriers wait for sockets where there are fewer than four. -->
     <pando.open>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.virtualThreadScheduler.minRunnable=2</pando.open>
     <!-- For users' IDEs: made by the profiles `libraries` and `release`. -->
@@ -881,7 +885,9 @@
       <properties>
         <pando.tier>2</pando.tier>
         <pando.excluded.tests>!((slow &amp; !quick) | both-tiers) | thorough</pando.excluded.tests>
-        <pando.excluded.its>quick | thorough</pando.excluded.its>
+        <!-- Also the quick ones, or those of a module that skips them in the first tier would never run. -->
+        <pando.excluded.its>thorough</pando.excluded.its>
+        <pando.only.quick>false</pando.only.quick>
         <pando.unit.forks>${pando.forks}</pando.unit.forks>
       </properties>
     </profile>
@@ -896,6 +902,7 @@
       </activation>
       <properties>
         <pando.excluded.tests>thorough</pando.excluded.tests>
+        <pando.only.quick>false</pando.only.quick>
         <pando.unit.forks>${pando.forks}</pando.unit.forks>
       </properties>
     </profile>
@@ -910,6 +917,7 @@
       </activation>
       <properties>
         <pando.excluded.its>thorough</pando.excluded.its>
+        <pando.only.quick>false</pando.only.quick>
       </properties>
     </profile>
 
@@ -925,6 +933,7 @@
         <pando.tier>3</pando.tier>
         <pando.excluded.tests/>
         <pando.excluded.its/>
+        <pando.only.quick>false</pando.only.quick>
         <pando.test.speed/>
         <pando.unit.forks>${pando.forks}</pando.unit.forks>
       </properties>

@@ -25,6 +25,8 @@
     <!-- JMH's processor takes its own annotations and leaves the others, which javac would report. And the command's jar
          names libraries that lie beside it only where it was built. -->
     <pando.lint>-Xlint:all,-processing,-path</pando.lint>
+    <!-- A tool for Pando's developers, so all its tests belong to the later tiers. -->
+    <maven.test.skip>${pando.only.quick}</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -173,4 +175,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>pando.slow</name>
+        </property>
+      </activation>
+      <properties>
+        <pando.excluded.tests>thorough</pando.excluded.tests>
+      </properties>
+    </profile>
+  </profiles>
 </project>

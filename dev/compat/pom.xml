@@ -22,6 +22,8 @@
     <pando.test.jvm>${pando.open}</pando.test.jvm>
     <!-- Tests only. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- The first tier has an integration test of this module. -->
+    <skipITs>false</skipITs>
   </properties>
 
   <dependencies>

@@ -22,6 +22,8 @@
     <pando.lint>-Xlint:all,-path</pando.lint>
     <!-- A program, not a library. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- A tool for Pando's developers, so all its tests belong to the later tiers. -->
+    <maven.test.skip>${pando.only.quick}</maven.test.skip>
   </properties>
 
   <dependencies>
@@ -83,6 +85,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>pando.slow</name>
+        </property>
+      </activation>
+      <properties>
+        <pando.excluded.tests>thorough</pando.excluded.tests>
+      </properties>
+    </profile>
+
     <profile>
       <id>thorough</id>
       <activation>

@@ -18,6 +18,8 @@
     <pando.module>dev.pando.horde</pando.module>
     <!-- Lets the simulator give virtual threads a scheduler; without it, it passes a baton. -->
     <pando.test.jvm>${pando.open}</pando.test.jvm>
+    <!-- The first tier has an integration test of this module. -->
+    <skipITs>false</skipITs>
   </properties>
 
   <dependencies>

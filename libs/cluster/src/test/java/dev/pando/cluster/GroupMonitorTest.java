@@ -17,9 +17,11 @@ import java.util.NoSuchElementException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Processes that are told when members come and go.
+@Tag("slow")
 class GroupMonitorTest extends GroupsFixture {
 
     /// S-22.

@@ -22,9 +22,11 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What nodes tell each other of their members, also when a scope fails or a node is out of reach.
+@Tag("slow")
 class GroupReplicationTest extends GroupsFixture {
 
     // ---- several nodes

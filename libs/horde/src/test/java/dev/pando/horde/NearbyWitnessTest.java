@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The node that confirms a start is in the child's region, and in another zone if there is one.
+@Tag("slow")
 class NearbyWitnessTest {
 
     private static final int CHILDREN = 20;

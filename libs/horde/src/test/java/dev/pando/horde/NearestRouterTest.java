@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /// `n1` and `n4` are in the zone `eu-a`, `n7` in `eu-c`. `n2` and `n5` are in `us`, `n3` and `n6` in `ap`.
+@Tag("slow")
 class NearestRouterTest implements Setup<Groups> {
 
     private static final String GROUP = "clerks";

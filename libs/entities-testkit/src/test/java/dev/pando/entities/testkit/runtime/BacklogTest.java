@@ -9,9 +9,11 @@ import dev.pando.testkit.Simulation;
 import dev.pando.tools.Logs;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
+@Tag("slow")
 class BacklogTest extends RuntimeFixture {
 
     private int deferred;

@@ -11,9 +11,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Cases that the generated runs of `EntityModelTest` reach seldom or never.
+@Tag("slow")
 final class InvisibleOptimizationsTest extends RuntimeFixture {
 
     private static final Order ORDER = new Order(1);
