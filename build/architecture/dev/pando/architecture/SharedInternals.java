@@ -1,0 +1,92 @@
+package dev.pando.architecture;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.util.List;
+
+/// The internal classes that other modules may use, each with its reason.
+final class SharedInternals {
+
+    private static final String ALL = "*";
+
+    /// Both are patterns of the names after `dev.pando`: regular expressions in which `.` is a dot, and `*` any text.
+    private record Grant(String classes, String packages) {
+
+        boolean covers(String user, JavaClass internal) {
+            return matches(internal.getName(), classes) && matches(user, packages);
+        }
+
+        private static boolean matches(String name, String pattern) {
+            return name.matches(("dev.pando" + pattern).replace(".", "\\.").replace("*", ".*"));
+        }
+    }
+
+    private static final List<Grant> GRANTS = List.of(
+            // A distributed supervisor sends the states of its workers, and reports their problems. Topics add one.
+            new Grant(
+                    ".core.internal.(LogText|server.(PackedState|WorkerNotice)*)",
+                    ".(horde.internal.supervisor*|cluster.topics)"),
+            // Supervisors and the console observe workers through these results of the accessors.
+            new Grant(
+                    ".(core|horde).internal.(ProcessProbe|CrashSummary)",
+                    ".(horde.internal.supervisor*|observer.console)"),
+            // All libraries retry, and limit their logs, in the same way.
+            new Grant(".core.internal.(LogLimiter|Pause)", ALL),
+            // All parts of a node join and drain together.
+            new Grant(".core.internal.lifecycle.*", ALL),
+            // Readiness depends on whether a running cluster refuses the node.
+            new Grant(".cluster.internal.Admission", ".observer.http"),
+            // `node.conf` and the properties of Spring Boot have the same options.
+            new Grant(
+                    ".(cluster.internal.config|kubernetes.internal).*",
+                    ".(cli.node|kubernetes.internal|spring.internal*)"),
+            // `pando node` and the starter check a global registry in the same way.
+            new Grant(".observer.internal.QuorumCheck", ALL),
+            // A router recognizes the refusal of an overloaded worker.
+            new Grant(".core.internal.server.LoadShedder", ".horde.internal"),
+            // Health checks and the console name a singleton by its id.
+            new Grant(".cluster.internal.singleton.SingletonServer", ".observer*"),
+            // Jobs need spare carriers.
+            new Grant(".core.internal.carriers.CarrierDemand", ".entities*"),
+            // Entities and workers compare the types of their builds.
+            new Grant(".core.internal.(schema|manifest).*", "(.(entities|horde|testkit)*)?"),
+            // The suite of entities reads their simulated database, and injects bugs into it.
+            new Grant(
+                    ".(sql.internal.entities|entities.testkit.internal|entities.internal.(peers|base)).[A-Z]*",
+                    ".proof.simulate"),
+            // The entities and the ledger talk to their databases as the module `sql` does.
+            new Grant(
+                    ".sql.internal.(jdbc.*|entities.jdbc.(StoredKinds|ExistingStore|JdbcEntityStore))",
+                    ".(entities.internal|donations(.internal.(jdbc|tables))?)"),
+            // `pando entities` reads their stored formats.
+            new Grant(
+                    ".(sql.internal.(transfer.*|entities.Item*|jdbc.SqlFailures)|entities.internal.base.*)",
+                    ".cli.entities"),
+            // The starter joins Spring's transactions to those of entities.
+            new Grant(
+                    "*.(WriteContext*|ConnectionOutbox|ImmediateTransactions|EntityRuntime|Settings|RequestWrites"
+                            + "|Proxies*)",
+                    ".spring.internal.transaction"),
+            // The starter makes room for the reserve in a small pool.
+            new Grant("*.ConnectionBudget", ".spring.internal"),
+            // The starter offers its schedules to the console.
+            new Grant(".observer.internal.Schedules*", ".spring.internal*"));
+
+    private SharedInternals() {}
+
+    /// Whether the package `user` may depend on an internal class.
+    static boolean mayUse(String user, JavaClass internal) {
+        return owns(user, internal) || GRANTS.stream().anyMatch(grant -> grant.covers(user, internal));
+    }
+
+    /// The public types of entities are in `dev.pando`, their store is in the module `sql`, their meters are in
+    /// `observer`, and their benchmark needs an entity of each shard.
+    private static boolean owns(String user, JavaClass internal) {
+        String name = internal.getPackageName();
+        String owner =
+                name.matches("dev\\.pando\\.sql\\.internal\\.(entities|locks)") && !user.startsWith("dev.pando.sql")
+                        ? "dev.pando.entities"
+                        : name.substring(0, name.indexOf(".internal"));
+        boolean ofEntities = user.matches("dev\\.pando(\\.observer\\.entities|\\.bench\\.entities)?");
+        return user.startsWith(owner) || (ofEntities && owner.equals("dev.pando.entities"));
+    }
+}
