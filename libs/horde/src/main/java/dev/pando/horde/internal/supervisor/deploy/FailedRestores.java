@@ -75,6 +75,8 @@ public final class FailedRestores {
         this.placer = placer;
     }
 
+    /// Notes that this node has restored a state.
+    ///
     /// @param theirs the former owner's record, whose kind the supervisor's function may have replaced here
     public void recordSuccess(Entry theirs) {
         String kind = Specs.kindOf(theirs.spec());

@@ -46,6 +46,8 @@ public final class Adoptions {
     /// child up.
     private final Map<Payload, Entry> former = new LinkedHashMap<>();
 
+    /// A child that is moving to this node.
+    ///
     /// @param from the server that hands the child over
     /// @param former its record of the child
     public record Adoption(Pid from, Entry former, boolean hasState) {

@@ -28,6 +28,8 @@ public final class PendingTakeOvers {
     private final Map<Payload, TakeOver> open = new LinkedHashMap<>();
     private final Map<Token, Question> asked = new LinkedHashMap<>();
 
+    /// A failover that waits for the confirmation of the voters.
+    ///
     /// @param orphan the record before this node claimed the child
     /// @param claimed the record with the claim
     /// @param by the nodes that know the claim
