@@ -231,12 +231,12 @@ class DemoIT {
     @Test
     void badInputGetsOneLineOrQuestionsWithACommand() throws IOException {
         Path file = folder.resolve("gifts.csv");
-        Files.writeString(file, "who,amount\nAda,1\n");
+        Files.writeString(file, "name,amount\nAda,1\n");
         Path broken = folder.resolve("latin1.csv");
         Files.write(broken, new byte[] {'d', 'o', 'n', 'o', 'r', ',', 'a', '\n', (byte) 0xE9, ',', '1', '\n'});
 
         assertOneLine(pando("demo", "--input", folder.resolve("no.csv").toString(), "--source", "s"), "no.csv");
-        assertQuestions(pando("demo", "--input", file.toString(), "--source", "s"), "--donor who");
+        assertQuestions(pando("demo", "--input", file.toString(), "--source", "s"), "--donor name");
         assertQuestions(
                 pando(
                         "demo",
