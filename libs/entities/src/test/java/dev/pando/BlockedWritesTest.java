@@ -6,9 +6,11 @@ import static dev.pando.Shop.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.pando.EntityException.Reason;
 import dev.pando.Shop.Customer;
 import dev.pando.entities.internal.base.Problems;
+import dev.pando.postgres.DatabaseProxy;
 import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
@@ -19,6 +21,8 @@ import dev.pando.tools.Jdbc;
 import dev.pando.tools.Poll;
 import dev.pando.tools.TestEffort;
 import dev.pando.tools.Tools;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -55,17 +59,7 @@ final class BlockedWritesTest {
     void writesThatWaitForALockFailNoOtherCallEvenInAnExhaustedPool() throws Exception {
         try (var shop = new Shop(Product.POSTGRES, folder);
                 Connection locker = lock(shop)) {
-            for (int i = 0; i < BLOCKED; i++) {
-                shop.pando.send(
-                        new Customer("blocked" + i),
-                        i % 2 == 0 ? shop.write(COUNT_UP) : shop.write(lent -> run(lent, COUNT_UP)));
-            }
-            Poll.until(
-                    "health names each",
-                    () -> problems(shop).stream()
-                                    .filter(problem -> problem.contains("waits for a lock"))
-                                    .count()
-                            == BLOCKED);
+            blockWrites(shop);
             assertThat(problems(shop).getFirst()).contains("Customer/blocked0", "waits for a lock");
             List<Connection> held = new ArrayList<>();
             while (held.size() < shop.pool.getMaximumPoolSize() - 3) {
@@ -87,6 +81,44 @@ final class BlockedWritesTest {
                     .isEqualTo(BLOCKED);
             assertThat(shop.audit()).hasSize(2 * rounds);
             assertThat(problems(shop)).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("thorough")
+    void writesThatWaitForALockCommitOnceAfterTheDatabaseHasHung() throws Exception {
+        var proxied = new CompletableFuture<DatabaseProxy>();
+        try (var shop = new Shop(Product.POSTGRES, folder, pool -> proxied.complete(interpose(pool)));
+                Connection _ = lock(shop)) {
+            blockWrites(shop);
+
+            proxied.join().silence();
+            assertThatThrownBy(() -> shop.call("other", shop.write(Shop.AUDIT, "unanswered")))
+                    .isInstanceOf(EntityException.class);
+            assertThat(shop.pando.runtime().inspector().silence()).isPositive();
+            // This also ends the session that holds the lock.
+            proxied.join().heal();
+
+            for (int i = 0; i < BLOCKED; i++) {
+                String id = "blocked" + i;
+                Poll.untilEqual(id, 1, () -> shop.count(id));
+            }
+            assertThat(Jdbc.number(shop::connect, "select length(email) from customers"))
+                    .isEqualTo(BLOCKED);
+        } finally {
+            if (proxied.isDone()) {
+                proxied.join().close();
+            }
+        }
+    }
+
+    private static DatabaseProxy interpose(HikariDataSource pool) {
+        try {
+            var proxy = new DatabaseProxy(pool.getJdbcUrl());
+            pool.setJdbcUrl(proxy.url());
+            return proxy;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -296,6 +328,21 @@ final class BlockedWritesTest {
         locker.setAutoCommit(false);
         run(locker, COUNT_UP);
         return locker;
+    }
+
+    /// Half of them are code.
+    private static void blockWrites(Shop shop) {
+        for (int i = 0; i < BLOCKED; i++) {
+            shop.pando.send(
+                    new Customer("blocked" + i),
+                    i % 2 == 0 ? shop.write(COUNT_UP) : shop.write(lent -> run(lent, COUNT_UP)));
+        }
+        Poll.until(
+                "health names each",
+                () -> problems(shop).stream()
+                                .filter(problem -> problem.contains("waits for a lock"))
+                                .count()
+                        == BLOCKED);
     }
 
     private static void awaitLockWait(Shop shop) {
