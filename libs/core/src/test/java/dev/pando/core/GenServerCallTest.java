@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -201,6 +202,11 @@ final class GenServerCallTest {
                 Thread.ofVirtual().start(() -> {
                     Steps.get(address, "from");
                     hands.advance(Duration.ofHours(2), caller);
+                    // Setting its timer may block the caller, which consumes a single wake-up.
+                    Steps.until("the end of the caller", () -> {
+                        LockSupport.unpark(caller);
+                        return !caller.isAlive();
+                    });
                 });
                 assertThat(reason(() -> Self.call(
                                 server,
