@@ -141,7 +141,7 @@ final class ClusterChecks {
         return SupervisorAccess.recentLosses(supervisor)
                 .map(lost -> (lost.count() == 1
                                 ? "1 worker has lost its state: "
-                                : lost.count() + " workers have lost their states. The last one was ")
+                                : lost.count() + " states were lost. The last one was that of ")
                         + lost.example());
     }
 
