@@ -16,6 +16,9 @@ import dev.pando.horde.internal.supervisor.placement.Placer;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.quorum.Guard;
 import dev.pando.horde.internal.supervisor.quorum.PendingTakeOvers;
+import dev.pando.horde.internal.supervisor.replication.LocalState;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.OtherScopes;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
@@ -45,6 +48,7 @@ final class Failover {
     private final Placer placer;
     private final Specs specs;
     private final LocalChildren children;
+    private final LostStates lostStates;
     private final Guard guard;
     private final OtherScopes otherScopes;
     /// The failovers that wait for the voters' confirmation. Present only if the supervisor has a quorum.
@@ -65,6 +69,7 @@ final class Failover {
             Placer placer,
             Specs specs,
             LocalChildren children,
+            LostStates lostStates,
             Guard guard,
             OtherScopes otherScopes,
             Optional<PendingTakeOvers> takeOvers) {
@@ -75,6 +80,7 @@ final class Failover {
         this.placer = placer;
         this.specs = specs;
         this.children = children;
+        this.lostStates = lostStates;
         this.guard = guard;
         this.otherScopes = otherScopes;
         this.takeOvers = takeOvers;
@@ -119,7 +125,7 @@ final class Failover {
         Payload key = orphan.key();
         Entry claimed = records.get(key).orElseThrow();
         if (takeOvers.isPresent()) {
-            takeOvers.get().ask(orphan, records.change(claimed, ChildState.PENDING, Optional.empty()));
+            takeOvers.get().ask(orphan, records.change(claimed, new LocalState.Pending()));
             startIfApproved(key);
         } else {
             start(orphan);
@@ -165,7 +171,7 @@ final class Failover {
         orphans.stream()
                 .filter(orphan -> orphan.isLost() && orphan.isTemporary() && orphan.isHandoff())
                 .filter(orphan -> placer.isHome(orphan.spec()))
-                .forEach(children::countLostWithNode);
+                .forEach(orphan -> lostStates.count(orphan.id(), Loss.withNode(orphan)));
     }
 
     /// Claims the ownerless children that the placement assigns to this node. Offers the other ownerless children
@@ -232,10 +238,7 @@ final class Failover {
             return false;
         }
         if (placer.isHome(orphan.spec())) {
-            children.countLostState(
-                    orphan,
-                    ExitReason.Other.of("no node can run its spec, which is "
-                            + orphan.spec().behaviour()));
+            lostStates.count(orphan.id(), Loss.unrunnable(orphan));
         }
         records.forget(orphan.key());
         return true;

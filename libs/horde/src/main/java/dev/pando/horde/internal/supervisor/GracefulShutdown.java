@@ -16,11 +16,12 @@ import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
 import dev.pando.horde.internal.supervisor.local.ConflictLosers;
 import dev.pando.horde.internal.supervisor.local.LocalChildren;
-import dev.pando.horde.internal.supervisor.local.LostStates;
 import dev.pando.horde.internal.supervisor.local.Merges;
 import dev.pando.horde.internal.supervisor.moves.Moves;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import java.time.Duration;
@@ -237,7 +238,7 @@ final class GracefulShutdown {
         if (!isLast()) {
             stateful().stream()
                     .filter(entry -> entry.isTemporary() && entry.state() != ChildState.HANDING_OVER)
-                    .forEach(entry -> lostStates.count(entry.id(), "no node has taken it before " + node + " stopped"));
+                    .forEach(entry -> lostStates.count(entry.id(), Loss.notTaken(node)));
         }
         reportLostStates();
     }

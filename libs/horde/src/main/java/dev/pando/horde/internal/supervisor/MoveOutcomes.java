@@ -2,10 +2,10 @@ package dev.pando.horde.internal.supervisor;
 
 import dev.pando.core.Inheritance;
 import dev.pando.core.Pid;
-import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.local.LocalChildren;
 import dev.pando.horde.internal.supervisor.placement.Placer;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.replication.LocalState;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class MoveOutcomes {
                 && !(peers.isLastResort()
                         && placer.elsewhere(entry.spec(), Set.of()).isEmpty())) {
             // Another node starts the child once this node is gone.
-            records.change(entry, ChildState.PENDING, Optional.empty());
+            records.change(entry, new LocalState.Pending());
         } else {
             children.launch(entry.key());
         }

@@ -1,6 +1,5 @@
 package dev.pando.horde.internal.supervisor;
 
-import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
@@ -26,6 +25,8 @@ import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.Sync;
 import dev.pando.horde.internal.supervisor.protocol.Tombstone;
 import dev.pando.horde.internal.supervisor.quorum.Guard;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import dev.pando.horde.internal.supervisor.replication.Replica;
@@ -51,6 +52,7 @@ final class PeerUpdates {
     private final Failover failover;
     private final PendingStarts pending;
     private final LocalChildren children;
+    private final LostStates lostStates;
     private final PausedChildren paused;
     private final FencedChildren fenced;
     private final ChildNames names;
@@ -75,6 +77,7 @@ final class PeerUpdates {
             Failover failover,
             PendingStarts pending,
             LocalChildren children,
+            LostStates lostStates,
             PausedChildren paused,
             FencedChildren fenced,
             ChildNames names,
@@ -92,6 +95,7 @@ final class PeerUpdates {
         this.failover = failover;
         this.pending = pending;
         this.children = children;
+        this.lostStates = lostStates;
         this.paused = paused;
         this.fenced = fenced;
         this.names = names;
@@ -234,8 +238,7 @@ final class PeerUpdates {
                 && mine.isHandoff()
                 && !node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)
                 && winner.claim().takeOvers() > mine.claim().takeOvers()) {
-            children.countLostState(
-                    mine, ExitReason.Other.of("another node took it over while " + node + " had no quorum"));
+            lostStates.count(mine.id(), Loss.takenOverWithoutQuorum(node));
         }
         children.forgetLoser(mine);
         records.giveUp(mine);

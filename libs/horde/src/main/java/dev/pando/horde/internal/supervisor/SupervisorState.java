@@ -41,7 +41,6 @@ import dev.pando.horde.internal.supervisor.local.ConflictLosers;
 import dev.pando.horde.internal.supervisor.local.FencedChildren;
 import dev.pando.horde.internal.supervisor.local.IdleChildren;
 import dev.pando.horde.internal.supervisor.local.LocalChildren;
-import dev.pando.horde.internal.supervisor.local.LostStates;
 import dev.pando.horde.internal.supervisor.local.Merges;
 import dev.pando.horde.internal.supervisor.local.PausedChildren;
 import dev.pando.horde.internal.supervisor.local.PendingStarts;
@@ -64,6 +63,7 @@ import dev.pando.horde.internal.supervisor.quorum.Guard;
 import dev.pando.horde.internal.supervisor.quorum.PendingTakeOvers;
 import dev.pando.horde.internal.supervisor.quorum.QuorumGuard;
 import dev.pando.horde.internal.supervisor.replication.Arrivals;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.OtherScopes;
 import dev.pando.horde.internal.supervisor.replication.Outbox;
 import dev.pando.horde.internal.supervisor.replication.Peers;
@@ -184,7 +184,8 @@ final class SupervisorState {
                 Runtime.getRuntime().maxMemory() / HEAP_SHARES,
                 peers.labels()::isInOtherRegion);
         var waits = new MoveWaits(node.host().clock(), options.drain(), SupervisorDrain.DEFAULT_TIME);
-        this.moves = new Moves(node, new MoveContext(), flow, waits, states, outbox, options.handOver(), eventLog);
+        this.moves = new Moves(
+                node, new MoveContext(), flow, waits, states, outbox, options.handOver(), lostStates, eventLog);
         this.rebalancer = new Rebalancer(options.redistribution(), moves, records, peers, placer);
         this.adoptions = new Adoptions(node, records, replica, peers, placer, specs, restores);
         this.children = new LocalChildren(
@@ -204,8 +205,8 @@ final class SupervisorState {
                 eventLog);
         var suspendedStates = new SuspendedStates(node, replica, records, children);
         this.fenced = new FencedChildren(records, children);
-        this.failover =
-                new Failover(node, records, replica, peers, placer, specs, children, guard, otherScopes, takeOvers);
+        this.failover = new Failover(
+                node, records, replica, peers, placer, specs, children, lostStates, guard, otherScopes, takeOvers);
         this.quorumChanges = new QuorumChanges(
                 node, supervisor, guard, records, children, suspendedStates, moves, pending, failover);
         this.router = new StartRouter(node.name(), records, peers, placer, specs, pending, children, failover);
@@ -220,6 +221,7 @@ final class SupervisorState {
                 failover,
                 pending,
                 children,
+                lostStates,
                 paused,
                 fenced,
                 names,

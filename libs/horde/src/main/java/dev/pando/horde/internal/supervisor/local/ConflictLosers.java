@@ -12,13 +12,14 @@ import dev.pando.core.Self;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
 import dev.pando.core.wire.Feature;
-import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.moves.Moves;
 import dev.pando.horde.internal.supervisor.protocol.Claim;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,10 +135,7 @@ public final class ConflictLosers {
     private void giveUp(Pid pid, ExitReason reason) {
         Copy copy = copies.remove(pid);
         if (copy != null) {
-            String stays = copy.reason() instanceof ExitReason.NameConflict(Payload _, Pid winner)
-                    ? "The copy on " + winner.node() + " goes on without it"
-                    : "Another copy goes on without it";
-            lostStates.countUnmerged(copy.entry().id(), "it was not exported: " + reason.describe() + ". " + stays);
+            lostStates.count(copy.entry().id(), Loss.copyNotExported(reason, copy.reason()));
             end(pid, copy.reason(), copy.entry().spec().shutdown());
         }
     }

@@ -31,6 +31,9 @@ import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Terminated;
 import dev.pando.horde.internal.supervisor.protocol.Tombstone;
 import dev.pando.horde.internal.supervisor.quorum.QuorumGuard;
+import dev.pando.horde.internal.supervisor.replication.LocalState;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import dev.pando.horde.internal.supervisor.replication.Replica;
 import java.time.Duration;
@@ -93,7 +96,7 @@ public final class LocalChildren {
         /// Present if the initial state is that of an older copy.
         Optional<Token> stateOrigin = Optional.empty();
         /// Why its last state is gone, until that is counted. Unlike an [Inheritance.Lost], the child is not notified.
-        Optional<String> loss = Optional.empty();
+        Optional<Loss> loss = Optional.empty();
         /// Whether the child has run before, here or on another node.
         boolean hasRun;
         /// When the child restarts ahead of its back-off if a caller is waiting for it.
@@ -168,16 +171,7 @@ public final class LocalChildren {
         Local local = local(key);
         local.hasRun = orphan.isPresent();
         local.loss = orphan.filter(former -> !former.crashed() && !former.isTemporary())
-                .map(LocalChildren::lossOfNode);
-    }
-
-    private static String lossOfNode(Entry orphan) {
-        return "its node " + orphan.claim().owner() + " has stopped, become unreachable or lost its quorum";
-    }
-
-    /// Counts the state of a temporary child of a lost node. No node restarts it.
-    public void countLostWithNode(Entry orphan) {
-        lostStates.count(orphan.id(), lossOfNode(orphan));
+                .map(Loss::withNode);
     }
 
     /// Registers a server that waits for a child to run.
@@ -257,7 +251,7 @@ public final class LocalChildren {
         Local local = local(entry.key());
         return local.inheritance.isPresent() || !entry.isHandoff()
                 ? local.inheritance
-                : local.loss.map(why -> new Inheritance.Lost(ExitReason.Other.of(why)));
+                : local.loss.map(why -> new Inheritance.Lost(ExitReason.Other.of(why.cause())));
     }
 
     boolean hasInheritedState(Payload key) {
@@ -292,7 +286,7 @@ public final class LocalChildren {
             processes.put(pid, key);
             local.process = Optional.of(pid);
             merges.recordInherited(pid, local.merged);
-            records.change(entry, ChildState.STARTING, Optional.of(pid));
+            records.change(entry, new LocalState.Starting(pid));
         } catch (IllegalStateException e) {
             failStart(entry, ExitReason.Other.of(String.valueOf(e.getMessage())));
         }
@@ -317,7 +311,7 @@ public final class LocalChildren {
         local.merged = List.of();
         Entry started = local.stateOrigin.map(entry::withStateOrigin).orElse(entry);
         local.stateOrigin = Optional.empty();
-        Entry running = records.change(started, ChildState.RUNNING, Optional.of(pid));
+        Entry running = records.change(started, new LocalState.Running(pid));
         adoptions.confirm(running);
         idle.watch(key, pid);
         answer(running);
@@ -326,23 +320,19 @@ public final class LocalChildren {
 
     void countIfStateLost(Entry entry) {
         Local local = local(entry.key());
-        if (local.inheritance.orElse(null) instanceof Inheritance.Lost(ExitReason reason)) {
-            countLostState(entry, reason);
+        if (local.inheritance.orElse(null) instanceof Inheritance.Lost lost) {
+            lostStates.count(entry.id(), Loss.inherited(lost));
         } else if (local.inheritance.isEmpty() && entry.isHandoff()) {
             local.loss.ifPresent(why -> lostStates.count(entry.id(), why));
         }
         local.loss = Optional.empty();
     }
 
-    public void countLostState(Entry entry, ExitReason reason) {
-        lostStates.count(entry.id(), reason.describe());
-    }
-
     public void recordNotice(WorkerNotice notice) {
         key(notice.worker()).map(key -> (String) key.value()).ifPresent(id -> {
             switch (notice) {
                 case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
-                    lostStates.count(id, "the merge of a second copy has failed: " + reason.describe());
+                    lostStates.count(id, Loss.mergeFailed(reason));
                 case WorkerNotice.Unsubscribed unsubscribed -> outages.addLostSubscription(id, unsubscribed);
                 case WorkerNotice.Resubscribed(Pid worker, String topic) ->
                     outages.removeLostSubscription(worker, topic);
@@ -352,7 +342,7 @@ public final class LocalChildren {
 
     /// Resumes a child whose move has failed.
     public void resume(Entry entry, Pid pid) {
-        answer(records.change(entry, ChildState.RUNNING, Optional.of(pid)));
+        answer(records.change(entry, new LocalState.Running(pid)));
     }
 
     /// Makes a child visible to callers, once another node has confirmed its record.
@@ -424,7 +414,7 @@ public final class LocalChildren {
         }
         Entry entry = records.get(key).orElseThrow();
         if (!moves.applyExit(key, reason)) {
-            if (wasIdle && !isTerminated(key)) {
+            if (wasIdle && !(records.stateOf(entry) instanceof LocalState.Terminating)) {
                 completePassivation(entry);
             } else {
                 restartOrEnd(entry, reason);
@@ -456,12 +446,13 @@ public final class LocalChildren {
     public void markPassivating(Payload key) {
         records.mine(key)
                 .filter(entry -> entry.state() == ChildState.RUNNING)
-                .ifPresent(entry -> records.change(entry, ChildState.STOPPING, entry.pid()));
+                .ifPresent(entry -> records.change(
+                        entry, new LocalState.Passivating(entry.pid().orElseThrow())));
     }
 
     /// Stops a running child and starts it again. That is not counted as a crash.
     void reload(Entry entry) {
-        stop(entry, entry.pid().orElseThrow(), StopReasons.RELOAD);
+        stop(entry, new LocalState.Reloading(entry.pid().orElseThrow()), StopReasons.RELOAD);
     }
 
     private void restartWith(Entry running, Exported state, Token began, List<Ref> merged) {
@@ -471,7 +462,7 @@ public final class LocalChildren {
         local.merged = merged;
         eventLog.add(Level.INFO, "restarts", running.id(), "it takes the state of an older copy");
         Pid pid = running.pid().orElseThrow();
-        records.change(running, ChildState.STOPPING, running.pid());
+        records.change(running, new LocalState.TakingOlderState(pid));
         // The suspension only marks the end of the mailbox, whose casts must not be lost.
         ProcessAccess.get()
                 .suspend(
@@ -485,59 +476,52 @@ public final class LocalChildren {
 
     /// Limits a child's time for its mailbox if it waits to take an older state, which a drain must still move.
     public void hurryRestart(Entry entry) {
-        if (awaitsOlderState(entry)) {
-            entry.pid().ifPresent(pid -> Self.sendAfter(ChildSpec.SHUTDOWN, new SupervisorProtocol.Overdue(pid)));
+        if (records.stateOf(entry) instanceof LocalState.TakingOlderState(Pid pid)) {
+            Self.sendAfter(ChildSpec.SHUTDOWN, new SupervisorProtocol.Overdue(pid));
         }
-    }
-
-    private boolean awaitsOlderState(Entry entry) {
-        return mayRestart(entry) && local(entry.key()).stateOrigin.isPresent();
     }
 
     /// Stops a suspended process if it waits to restart with the state of an older copy, and returns whether it does.
     public boolean stopForOlderState(HandOver.Suspended suspended) {
-        Optional<Entry> waiting = key(suspended.server()).flatMap(records::mine).filter(this::awaitsOlderState);
-        waiting.ifPresent(this::reload);
-        return waiting.isPresent();
+        Entry entry = key(suspended.server()).flatMap(records::mine).orElse(null);
+        if (entry != null && records.stateOf(entry) instanceof LocalState.TakingOlderState waiting) {
+            stop(entry, waiting, StopReasons.RELOAD);
+            return true;
+        }
+        return false;
     }
 
-    /// Whether a child is stopping only to reload its state or to passivate, and not permanently.
-    private boolean mayRestart(Entry entry) {
-        return entry.state() == ChildState.STOPPING && !isTerminated(entry.key());
-    }
-
-    private boolean isTerminated(Payload key) {
-        return !local(key).terminators.isEmpty();
-    }
-
-    private void stop(Entry entry, Pid pid, ExitReason reason) {
-        records.change(entry, ChildState.STOPPING, Optional.of(pid));
-        Self.exit(pid, reason);
-        Self.sendAfter(entry.spec().shutdown(), new SupervisorProtocol.Overdue(pid));
+    private void stop(Entry entry, LocalState.Stopping stopping, ExitReason reason) {
+        records.change(entry, stopping);
+        Self.exit(stopping.pid(), reason);
+        Self.sendAfter(entry.spec().shutdown(), new SupervisorProtocol.Overdue(stopping.pid()));
     }
 
     private void restartOrEnd(Entry entry, ExitReason reason) {
         Payload key = entry.key();
-        switch (entry.state()) {
-            case STARTING -> failStart(entry, reason);
-            case STOPPING -> {
-                if (isTerminated(key)) {
-                    end(key);
-                } else {
-                    if (awaitsOlderState(entry) && reason.equals(ExitReason.killed())) {
-                        eventLog.add(
-                                Level.WARN,
-                                "has dropped the mailbox of",
-                                entry.id(),
-                                "it must take the state of an older copy");
-                    }
-                    launch(key);
+        switch (records.stateOf(entry)) {
+            case LocalState.Claimed _, LocalState.Starting _ -> failStart(entry, reason);
+            case LocalState.Terminating _ -> end(key);
+            case LocalState.Passivating _ -> completePassivation(entry);
+            case LocalState.Reloading _ -> launch(key);
+            case LocalState.TakingOlderState _ -> {
+                if (reason.equals(ExitReason.killed())) {
+                    eventLog.add(
+                            Level.WARN,
+                            "has dropped the mailbox of",
+                            entry.id(),
+                            "it must take the state of an older copy");
                 }
+                launch(key);
             }
-            case RUNNING, HANDING_OVER, PENDING, CRASHED, SUSPENDED, LOST_OWNER -> {
+            case LocalState.Running _,
+                    LocalState.Moving _,
+                    LocalState.Pending _,
+                    LocalState.Paused _,
+                    LocalState.Suspended _ -> {
                 symptoms.countExit(entry.id(), reason);
                 if (Restart.TRANSIENT.after(reason) || StopReasons.isExternal(reason)) {
-                    local(key).loss = Optional.of("it has crashed on " + node + ": " + reason.describe());
+                    local(key).loss = Optional.of(Loss.crashed(node, reason));
                 }
                 if (reason instanceof ExitReason.NameConflict conflict) {
                     retryAfterLostName(entry, conflict);
@@ -644,7 +628,7 @@ public final class LocalChildren {
 
     /// @return the record while the child waits
     private Entry launchLater(Entry entry, Duration delay, ExitReason reason) {
-        Entry waiting = records.change(entry, ChildState.PENDING, Optional.empty());
+        Entry waiting = records.change(entry, new LocalState.Pending());
         long jitter = node.host().entropy().random().nextLong(delay.toNanos() / 4 + 1);
         // Another copy of the child holds the child's name, and one of the two copies is about to end.
         eventLog.add(
@@ -670,7 +654,7 @@ public final class LocalChildren {
         local(entry.key()).terminators.add(from);
         Optional<Pid> pid = entry.pid();
         if (pid.isPresent()) {
-            stop(entry, pid.get(), ExitReason.shutdown());
+            stop(entry, new LocalState.Terminating(pid.get()), ExitReason.shutdown());
         } else {
             end(entry.key());
         }
@@ -759,8 +743,8 @@ public final class LocalChildren {
         if (entry.state() == ChildState.CRASHED && !paused.restartsByItself(entry)) {
             return;
         }
-        if (entry.state() == ChildState.STOPPING && isTerminated(entry.key())) {
-            entry.pid().ifPresent(pid -> guard.hurry(pid, shutdown));
+        if (records.stateOf(entry) instanceof LocalState.Terminating(Pid pid)) {
+            guard.hurry(pid, shutdown);
             return;
         }
         process(entry).ifPresent(pid -> {
@@ -773,7 +757,7 @@ public final class LocalChildren {
         if (entry.state() == ChildState.STARTING && !local(entry.key()).hasRun) {
             failStart(entry, guard.noQuorum());
         } else {
-            records.change(entry, ChildState.SUSPENDED, Optional.empty());
+            records.change(entry, new LocalState.Suspended());
         }
     }
 

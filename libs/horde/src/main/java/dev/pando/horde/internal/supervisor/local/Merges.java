@@ -23,6 +23,8 @@ import dev.pando.horde.internal.supervisor.protocol.Owner;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Merge;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Merged;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Receipt;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.Replica;
 import java.time.Duration;
@@ -142,8 +144,7 @@ public final class Merges {
     public void countHeldAsLost() {
         held.values().stream()
                 .flatMap(List::stream)
-                .forEach(one ->
-                        lostStates.countUnmerged(one.copy.id(), "no node has taken it before " + node + " stopped"));
+                .forEach(one -> lostStates.count(one.copy.id(), Loss.copyNotTaken(node)));
         held.clear();
     }
 
@@ -188,10 +189,7 @@ public final class Merges {
                     sent -> new Merge(running.id(), sent, Optional.of(receipt).filter(_ -> confirms)));
             return !confirms;
         } catch (WireException e) {
-            lostStates.countUnmerged(
-                    running.id(),
-                    "its state cannot be sent to " + pid.node() + ", where the worker goes on without it: "
-                            + e.getMessage());
+            lostStates.count(running.id(), Loss.copyNotSent(pid.node(), e));
             return true;
         }
     }
@@ -224,8 +222,7 @@ public final class Merges {
                     .filter(one -> now - one.sinceNanos > HELD_MAX.toNanos())
                     .toList();
             each.getValue().removeAll(late);
-            late.forEach(one -> lostStates.countUnmerged(
-                    one.copy.id(), "no node has run the worker for " + HELD_MAX.toMinutes() + " minutes"));
+            late.forEach(one -> lostStates.count(one.copy.id(), Loss.copyExpired(HELD_MAX)));
             settle(key);
         }
         return held.entrySet().stream()
@@ -258,8 +255,7 @@ public final class Merges {
                     Optional<String> misreading =
                             specs.misreading(Owner.of(receipt.from()), Specs.kindOf(spec), state, spec);
                     if (misreading.isPresent()) {
-                        lostStates.count(
-                                merge.id(), "cannot merge the state of another build's copy: " + misreading.get());
+                        lostStates.count(merge.id(), Loss.otherBuild(misreading.get()));
                     } else if (idle.mayEnd(pid)) {
                         Entry copy = receipt.began()
                                 .map(known.get()::withStateOrigin)
@@ -279,7 +275,7 @@ public final class Merges {
         if (!before.contains(receipt.state())) {
             boolean dropsOne = hasDefaultMerge(running);
             if (dropsOne) {
-                lostStates.count(running.id(), "two copies ran, and without a merge method only one state stays");
+                lostStates.count(running.id(), Loss.noMergeMethod());
             }
             Optional<Token> earlier = receipt.began().filter(began -> began.compareTo(running.began()) < 0);
             if (earlier.isPresent() && running.claim().takeOvers() == 0 && dropsOne) {

@@ -12,6 +12,7 @@ import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import dev.pando.horde.internal.supervisor.replication.LocalState;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +71,7 @@ public final class PausedChildren {
     /// Leaves a child of this node stopped until its pause is over and it is needed. With passivation, its record
     /// expires like that of an idle child.
     void awaitRestart(Entry entry, Duration pause) {
-        Entry crashed = records.change(entry, ChildState.CRASHED, Optional.empty());
+        Entry crashed = records.change(entry, new LocalState.Paused());
         if (restartsByItself(entry)) {
             Self.sendAfter(pause, new SupervisorProtocol.Retry(crashed.id(), crashed.version()));
         } else if (passivates()) {

@@ -9,7 +9,6 @@
 /// - [ConflictLosers], [Merges]: end the copy that loses after a partition, and save its state
 /// - [FencedChildren]: restarts the durable copy that stays, so that it reads its state again
 /// - [SuspendedStates]: keeps the states of children while there is no quorum
-/// - [LostStates]: counts each lost state once, and replicates the counts
 @NullMarked
 package dev.pando.horde.internal.supervisor.local;
 

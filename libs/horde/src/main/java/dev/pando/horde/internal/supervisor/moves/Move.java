@@ -64,4 +64,8 @@ final class Move {
         this.pid = entry.pid();
         this.phase = phase;
     }
+
+    String id() {
+        return (String) key.value();
+    }
 }

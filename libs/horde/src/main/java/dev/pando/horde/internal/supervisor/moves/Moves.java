@@ -31,6 +31,7 @@ import dev.pando.horde.internal.supervisor.protocol.Owner;
 import dev.pando.horde.internal.supervisor.protocol.StopReasons;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Adopt;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.Outbox;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -61,7 +62,6 @@ import org.slf4j.event.Level;
 /// nodes run the child, the copy on this node wins, as after a partition.
 public final class Moves {
 
-    private static final String LOST = "has lost the state of";
     /// The back-off between two requests to a child that owes deferred replies.
     private static final BackOff EXPORT_RETRY = new BackOff(Duration.ofMillis(10), Duration.ofMillis(500));
     /// The back-off between two rounds of offering a child to all nodes.
@@ -137,6 +137,7 @@ public final class Moves {
     private final Node node;
     private final Context context;
     private final Duration timeout;
+    private final LostStates lostStates;
     private final GroupedLog eventLog;
     private final Map<Payload, Move> open = new LinkedHashMap<>();
     private final MoveQueue queue;
@@ -161,6 +162,7 @@ public final class Moves {
             StateMessages states,
             Outbox outbox,
             Duration timeout,
+            LostStates lostStates,
             GroupedLog eventLog) {
         this.node = node;
         this.context = context;
@@ -170,6 +172,7 @@ public final class Moves {
         this.states = states;
         this.outbox = outbox;
         this.timeout = timeout;
+        this.lostStates = lostStates;
         this.eventLog = eventLog;
     }
 
@@ -364,7 +367,7 @@ public final class Moves {
 
     private void startTimeout(Move move) {
         move.hasAnswered = false;
-        Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue((String) move.key.value(), move.step));
+        Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue(move.id(), move.step));
     }
 
     private static void stop(ChildSpec spec, Pid pid) {
@@ -436,7 +439,7 @@ public final class Moves {
             move.isRetryScheduled = true;
             Self.sendAfter(
                     waits.untilNextDeadline(export(move), EXPORT_RETRY.delay(move.exportRefusals++)),
-                    new SupervisorProtocol.SuspendAgain((String) move.key.value(), move.step));
+                    new SupervisorProtocol.SuspendAgain(move.id(), move.step));
         }
         flow.remove(move.suspension);
         advance();
@@ -449,7 +452,7 @@ public final class Moves {
 
     /// The child loses its state, and starts on the other node once it has ended here.
     private void stopWithoutState(Move move, ExitReason reason) {
-        logLostState(move, reason);
+        lostStates.logDropped(move.id(), reason);
         move.inheritance = Optional.of(new Inheritance.Lost(reason));
         enter(move, Phase.STOPPING);
         context.mine(move.key).ifPresent(entry -> stop(entry.spec(), move.pid.orElseThrow()));
@@ -554,7 +557,7 @@ public final class Moves {
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
             if (context.isLeaving() && hasState(move)) {
-                logLostState(move, why);
+                lostStates.logDropped(move.id(), why);
                 adopt(move, new Inheritance.Lost(why));
             } else {
                 stay(move, why);
@@ -675,13 +678,11 @@ public final class Moves {
                 && another(entry.get(), move.failedOn).isPresent()) {
             enter(move, Phase.ADOPTING);
             move.refusedBy.clear();
-            Self.sendAfter(
-                    ROUND.delay(move.rounds++),
-                    new SupervisorProtocol.OfferAgain((String) move.key.value(), move.step));
+            Self.sendAfter(ROUND.delay(move.rounds++), new SupervisorProtocol.OfferAgain(move.id(), move.step));
         } else if (hasState(move)
                 && !move.failedOn.isEmpty()
                 && another(entry.get(), Set.of()).isPresent()) {
-            logLostState(move, reason);
+            lostStates.logDropped(move.id(), reason);
             move.failedOn.clear();
             move.refusedBy.clear();
             move.target = another(entry.get(), Set.of()).orElseThrow();
@@ -689,14 +690,6 @@ public final class Moves {
         } else {
             stay(move, reason);
         }
-    }
-
-    private void logLostState(Move move, ExitReason reason) {
-        eventLog.add(
-                Level.ERROR,
-                LOST,
-                move.key.value(),
-                "it restarts without its state on another node: " + reason.describe());
     }
 
     /// Offers a child again that all nodes have refused.

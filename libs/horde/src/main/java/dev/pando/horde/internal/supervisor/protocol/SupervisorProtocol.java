@@ -245,7 +245,7 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$Merged")
     record Merged(String id, Ref state) implements SupervisorProtocol, Cast {}
 
-    /// A peer reports lost states, see [dev.pando.horde.internal.supervisor.local.LostStates].
+    /// A peer reports lost states, see [dev.pando.horde.internal.supervisor.replication.LostStates].
     @Requires(Feature.COMPLETE_MOVES)
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$Losses")
     record Losses(Series series) implements SupervisorProtocol, Cast {

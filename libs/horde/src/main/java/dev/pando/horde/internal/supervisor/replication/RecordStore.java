@@ -1,5 +1,7 @@
 package dev.pando.horde.internal.supervisor.replication;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
@@ -8,6 +10,7 @@ import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildState;
+import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.SupervisorStatus;
 import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
 import dev.pando.horde.internal.supervisor.protocol.Claim;
@@ -16,8 +19,12 @@ import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.Tombstone;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Changes the records of children on this node, and publishes each change: to callers here at once, and to the
 /// other nodes in batches. Confined to the server's process.
@@ -25,6 +32,8 @@ import java.util.Optional;
 /// A caller learns of the start or the end of a child only after another node has confirmed it; see
 /// [ReplicationAcks].
 public final class RecordStore {
+
+    private static final Logger log = LoggerFactory.getLogger(DistributedSupervisor.class);
 
     /// How long a change waits, so that it is batched with later ones.
     private static final Duration FLUSH_DELAY = Duration.ofMillis(5);
@@ -37,6 +46,8 @@ public final class RecordStore {
     private final ChildDirectory directory;
     private final boolean isVoter;
     private final ReplicationAcks acks;
+    /// The states that a record does not distinguish.
+    private final Map<Payload, LocalState.Stopping> stopping = new HashMap<>();
     /// Whether a [SupervisorProtocol.Flush] is scheduled.
     private boolean flushing;
 
@@ -72,6 +83,21 @@ public final class RecordStore {
 
     public List<Entry> mine() {
         return replica.entries().stream().filter(this::isMine).toList();
+    }
+
+    /// The state of a child of this node.
+    public LocalState stateOf(Entry mine) {
+        return switch (mine.state()) {
+            case STARTING ->
+                mine.pid().isPresent() ? new LocalState.Starting(mine.pid().get()) : new LocalState.Claimed();
+            case RUNNING -> new LocalState.Running(mine.pid().orElseThrow());
+            case HANDING_OVER -> new LocalState.Moving(mine.pid());
+            case PENDING -> new LocalState.Pending();
+            case CRASHED -> new LocalState.Paused();
+            case SUSPENDED -> new LocalState.Suspended();
+            case STOPPING -> requireNonNull(stopping.get(mine.key()));
+            case LOST_OWNER -> throw new IllegalArgumentException("'" + mine.id() + "' has no owner");
+        };
     }
 
     /// The next children of this node after an id, in order of their ids.
@@ -132,17 +158,34 @@ public final class RecordStore {
         replica.put(new Entry(key, claim, token.stamp(), spec, ChildState.STARTING, Optional.empty()));
     }
 
-    public Entry change(Entry entry, ChildState state, Optional<Pid> pid) {
-        Entry changed = changeLocally(entry, state, pid);
+    /// Moves a child of this node to its next state.
+    public Entry change(Entry entry, LocalState next) {
+        Entry changed = changeLocally(entry, next);
         publish(entry.key());
         return changed;
     }
 
     /// As [#change], for a change that other nodes need not see before the next one.
-    private Entry changeLocally(Entry entry, ChildState state, Optional<Pid> pid) {
-        Entry changed = entry.changed(node.hybridClock().nextAfter(entry.version()), state, pid);
+    private Entry changeLocally(Entry entry, LocalState next) {
+        checkTransition(entry, next);
+        if (next instanceof LocalState.Stopping stop) {
+            stopping.put(entry.key(), stop);
+        } else {
+            stopping.remove(entry.key());
+        }
+        Entry changed = entry.changed(node.hybridClock().nextAfter(entry.version()), next.published(), next.process());
         putLocally(changed);
         return changed;
+    }
+
+    /// Throws only with assertions enabled, because a crash of the server would cost the states of all its children.
+    private void checkTransition(Entry entry, LocalState next) {
+        LocalState current = stateOf(entry);
+        if (!current.mayBecome(next)) {
+            String problem = "'" + entry.id() + "' must not go from " + current + " to " + next;
+            log.error("{} has found a bug in Pando; please report it", node, new IllegalStateException(problem));
+            assert false : problem;
+        }
     }
 
     public void put(Entry entry) {
@@ -161,9 +204,8 @@ public final class RecordStore {
     ///
     /// @param announces whether the other nodes learn of that
     public Entry markHandingOver(Entry entry, Optional<Pid> pid, boolean announces) {
-        return announces
-                ? change(entry, ChildState.HANDING_OVER, pid)
-                : changeLocally(entry, ChildState.HANDING_OVER, pid);
+        var moving = new LocalState.Moving(pid);
+        return announces ? change(entry, moving) : changeLocally(entry, moving);
     }
 
     /// Publishes the current record of a child to callers on this node.
@@ -201,7 +243,7 @@ public final class RecordStore {
 
     private Tombstone remove(Tombstone tombstone) {
         Payload key = tombstone.key();
-        get(key).ifPresent(this::forgetAck);
+        get(key).ifPresent(this::forgetLocalData);
         replica.remove(tombstone);
         directory.remove((String) key.value());
         peers.queueTombstone(tombstone);
@@ -212,7 +254,7 @@ public final class RecordStore {
     /// Gives up this node's claim of a child that another node owns now.
     public void giveUp(Entry mine) {
         Payload key = mine.key();
-        forgetAck(mine);
+        forgetLocalData(mine);
         Tombstone withdrawn = new Tombstone.Withdrawn(key, peers.token(key));
         replica.merge(withdrawn);
         peers.queueTombstone(withdrawn);
@@ -268,7 +310,7 @@ public final class RecordStore {
         Optional<Replica.Change> change = replica.merge(tombstone);
         change.ifPresent(applied -> {
             applied.before().ifPresent(entry -> {
-                forgetAck(entry);
+                forgetLocalData(entry);
                 directory.remove(entry.id());
             });
             applied.after().ifPresent(directory::put);
@@ -385,7 +427,8 @@ public final class RecordStore {
         acks.confirm(entry.claim().token());
     }
 
-    private void forgetAck(Entry entry) {
+    private void forgetLocalData(Entry entry) {
+        stopping.remove(entry.key());
         acks.drop(entry.claim().token());
         peers.release(entry.claim().token());
     }

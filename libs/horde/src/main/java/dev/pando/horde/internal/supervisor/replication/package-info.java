@@ -8,6 +8,8 @@
 /// - [Outbox], [Refusal]: send messages in order and in batches, and the reason for a refusal
 /// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
 /// - [PeerLabels]: chooses the witnesses, the peers that are asked for that confirmation
+/// - [LocalState]: the state of a child of this node, and its legal transitions
+/// - [LostStates], [Loss]: count and log each lost state once, and replicate the counts
 @NullMarked
 package dev.pando.horde.internal.supervisor.replication;
 

@@ -1,8 +1,9 @@
-package dev.pando.horde.internal.supervisor.local;
+package dev.pando.horde.internal.supervisor.replication;
 
 import dev.pando.cluster.Cluster;
 import dev.pando.core.Dispatchers;
 import dev.pando.core.ExitException;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Name;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
@@ -21,7 +22,6 @@ import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Losses;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Losses.Series;
-import dev.pando.horde.internal.supervisor.replication.Peers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,15 +80,24 @@ public final class LostStates {
         };
     }
 
-    public void count(String child, String cause) {
-        ledger.count(LogText.text("'" + child + "': " + cause), node.newRef());
-        eventLog.add(Level.WARN, "counts the lost state of", child, cause);
+    public void count(String child, Loss loss) {
+        String copy = loss.isUnmerged() ? "a second copy of " : "";
+        ledger.count(LogText.text(copy + "'" + child + "': " + loss.cause()), node.newRef());
+        if (loss.isUnmerged()) {
+            eventLog.add(
+                    Level.ERROR, "has lost what was done since the partition by its own copy of", child, loss.cause());
+        } else {
+            eventLog.add(Level.WARN, "counts the lost state of", child, loss.cause());
+        }
     }
 
-    /// Counts the state of a copy that has lost a conflict, and that a failure keeps from being merged.
-    void countUnmerged(String child, String cause) {
-        ledger.count(LogText.text("a second copy of '" + child + "': " + cause), node.newRef());
-        eventLog.add(Level.ERROR, "has lost what was done since the partition by its own copy of", child, cause);
+    /// Logs a state that a move drops. The target counts it.
+    public void logDropped(String child, ExitReason reason) {
+        eventLog.add(
+                Level.ERROR,
+                "has lost the state of",
+                child,
+                "it restarts without its state on another node: " + reason.describe());
     }
 
     /// Sends the peers what this node has counted or learned since the last call.
