@@ -6,7 +6,9 @@ import dev.pando.core.Node;
 import dev.pando.donations.Ledger;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.horde.HordeRegistry;
+import dev.pando.observer.http.HealthChecks;
 import dev.pando.sql.SqlStateStore;
+import dev.pando.testkit.Simulation;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -68,11 +70,23 @@ public enum Build {
             SqlStateStore.class,
             Pando.class,
             Ledger.class),
+    /// Release 0.7, from the jars among the resources.
+    RELEASE_07(
+            "10870df1",
+            Node.class,
+            Cluster.class,
+            HordeRegistry.class,
+            GlobalRegistry.class,
+            SqlStateStore.class,
+            Pando.class,
+            HealthChecks.class,
+            Simulation.class,
+            Ledger.class),
     /// What this test was compiled against.
     TODAY("");
 
     /// The release that users upgrade from and roll back to. Older ones run in the thorough tier.
-    public static final Build PREVIOUS = RELEASE_06;
+    public static final Build PREVIOUS = RELEASE_07;
 
     private final String commit;
 

@@ -9,7 +9,6 @@ import dev.pando.tools.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -31,7 +30,12 @@ final class StoredEntitiesIT {
     private Path folder;
 
     @ParameterizedTest
-    @CsvSource({"64e729c3/entities," + ENTITIES, "7d67307a/builds," + BUILDS, "11a05370/declarations," + DECLARATIONS})
+    @CsvSource({
+        "64e729c3/entities," + ENTITIES,
+        "7d67307a/builds," + BUILDS,
+        "11a05370/declarations," + DECLARATIONS,
+        "10870df1/jobs," + JOBS
+    })
     @Tag("quick")
     void openWholeOnSqlite(String name, String program) throws Exception {
         Path data = StoredData.copy(name, folder.resolve("data"));
@@ -40,8 +44,14 @@ final class StoredEntitiesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"514a3a83/entities," + ENTITIES, "64e729c3/jobs," + JOBS})
-    void olderOnesOpenWholeOnSqlite(String name, String program) throws Exception {
+    @CsvSource({
+        "514a3a83/entities," + ENTITIES,
+        "64e729c3/jobs," + JOBS,
+        "10870df1/entities," + ENTITIES,
+        "10870df1/builds," + BUILDS,
+        "10870df1/declarations," + DECLARATIONS
+    })
+    void theOthersOpenWholeOnSqlite(String name, String program) throws Exception {
         openWholeOnSqlite(name, program);
     }
 
@@ -51,7 +61,11 @@ final class StoredEntitiesIT {
         "64e729c3/entities," + ENTITIES,
         "64e729c3/jobs," + JOBS,
         "7d67307a/builds," + BUILDS,
-        "11a05370/declarations," + DECLARATIONS
+        "11a05370/declarations," + DECLARATIONS,
+        "10870df1/entities," + ENTITIES,
+        "10870df1/jobs," + JOBS,
+        "10870df1/builds," + BUILDS,
+        "10870df1/declarations," + DECLARATIONS
     })
     void openWholeOnPostgres(String name, String program) throws Exception {
         String url = StoredData.restore(name + ".postgresql.sql");
@@ -60,9 +74,10 @@ final class StoredEntitiesIT {
                 .contains("right");
     }
 
-    @Test
-    void releasedTypeFilesAcceptTheirTypesAndRefuseALostField() throws Exception {
-        assertThat(run(Build.TODAY, DECLARATIONS, "check-types", "src/test/resources/11a05370"))
+    @ParameterizedTest
+    @ValueSource(strings = {"11a05370", "10870df1"})
+    void releasedTypeFilesAcceptTheirTypesAndRefuseALostField(String release) throws Exception {
+        assertThat(run(Build.TODAY, DECLARATIONS, "check-types", "src/test/resources/" + release))
                 .contains("right");
     }
 
@@ -79,7 +94,11 @@ final class StoredEntitiesIT {
         "RELEASE_04," + JOBS,
         "RELEASE_05," + ENTITIES,
         "RELEASE_05," + JOBS,
-        "RELEASE_05," + BUILDS
+        "RELEASE_05," + BUILDS,
+        "RELEASE_06," + ENTITIES,
+        "RELEASE_06," + JOBS,
+        "RELEASE_06," + BUILDS,
+        "RELEASE_06," + DECLARATIONS
     })
     @Tag("thorough")
     void aRollbackToAnOlderReleaseLosesNothingThatTodaysBuildHasStored(Build release, String program) throws Exception {
