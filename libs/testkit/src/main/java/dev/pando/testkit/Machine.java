@@ -1,5 +1,6 @@
 package dev.pando.testkit;
 
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It can pause, as a JVM does under SIGSTOP or garbage collection. Nothing on it runs then, and overdue timers
 /// fire afterwards in order. After a crash nothing on it runs again.
-final class Machine implements Scheduler {
+final class Machine implements Scheduler, ClusterAccess.SimulatedHost {
 
     private enum State {
         RUNNING,

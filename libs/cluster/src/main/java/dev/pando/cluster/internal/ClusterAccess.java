@@ -29,6 +29,9 @@ public final class ClusterAccess {
         Sighting sighting(InetSocketAddress address);
     }
 
+    /// Marks the scheduler of a simulated node. The addresses of its cluster are invented, so nothing may dial them.
+    public interface SimulatedHost {}
+
     /// The progress of a node's connections. No method blocks.
     public interface Connections extends Sightings {
 

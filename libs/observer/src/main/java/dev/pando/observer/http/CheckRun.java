@@ -2,10 +2,10 @@ package dev.pando.observer.http;
 
 import dev.pando.core.spi.Host;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /// One run of a check, on a thread of its own. All requests that come meanwhile wait for the same run, so a check that
 /// hangs keeps one thread.
@@ -13,13 +13,17 @@ final class CheckRun {
 
     private final Host host;
     private final FutureTask<Optional<String>> task;
+    private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
     private final Thread thread;
     private volatile boolean late;
 
     CheckRun(Host host, String name, ReadinessCheck check) {
         this.host = host;
         this.task = new FutureTask<>(check::problem);
-        this.thread = host.scheduler().start("ready-" + name, task);
+        this.thread = host.scheduler().start("ready-" + name, () -> {
+            task.run();
+            waiting.forEach(host.scheduler()::unpark);
+        });
     }
 
     boolean hasEnded() {
@@ -28,15 +32,31 @@ final class CheckRun {
 
     /// Why the node is not ready. Interrupts the check when the time is up.
     Optional<String> problem(long deadlineNanos) throws InterruptedException {
-        try {
-            long left = deadlineNanos - host.clock().nanos();
-            return task.get(Math.max(0, left), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
+        if (!awaitEnd(deadlineNanos)) {
             late = true;
             host.scheduler().interrupt(thread);
             return tooLate();
+        }
+        try {
+            return task.get();
         } catch (ExecutionException e) {
             return late ? tooLate() : Optional.of("the check has failed: " + e.getCause());
+        }
+    }
+
+    /// Parks through the scheduler, because a wait in the task would block a simulation.
+    private boolean awaitEnd(long deadlineNanos) throws InterruptedException {
+        waiting.add(Thread.currentThread());
+        try {
+            while (!task.isDone() && host.clock().nanos() - deadlineNanos < 0) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                host.scheduler().parkUntil(deadlineNanos);
+            }
+            return task.isDone();
+        } finally {
+            waiting.remove(Thread.currentThread());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pando.observer.http;
 import dev.pando.cluster.discovery.Endpoint;
 import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.discovery.TopologyStatus;
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
@@ -41,10 +42,12 @@ final class JoinedCheck implements ReadinessCheck {
                             : "its topologies do not answer: " + e.reason());
         }
         Optional<String> problem = missing(all);
-        if (problem.isEmpty() && topologies.cluster().nodes().isEmpty()) {
+        Node node = topologies.cluster().node();
+        // A simulation has neither cookies nor TLS, so none of its nodes refuses another.
+        boolean isSimulated = node.host().scheduler() instanceof ClusterAccess.SimulatedHost;
+        if (problem.isEmpty() && !isSimulated && topologies.cluster().nodes().isEmpty()) {
             problem = refusing(OpenPorts.among(unmet(all)));
         }
-        Node node = topologies.cluster().node();
         problem = problem.or(() -> ClusterChecks.admission(node));
         if (problem.isEmpty()) {
             ClusterChecks.establish(node);
