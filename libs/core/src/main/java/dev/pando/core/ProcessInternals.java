@@ -106,6 +106,23 @@ final class ProcessInternals extends ProcessAccess {
     }
 
     @Override
+    public Optional<Worker> workerOf(Node node, Pid process) {
+        LocalProcess child = node.here(process);
+        LocalProcess parent = child == null ? null : child.parent().orElse(null);
+        if (child == null || parent == null) {
+            return Optional.empty();
+        }
+        if (parent.behaviour instanceof Supervisor) {
+            return workerOf(node, parent.pid);
+        }
+        // A worker is launched with its id as its first key.
+        return parent.behaviour instanceof HandOver.NameArbiter
+                        && child.heldKeys().stream().findFirst().orElse(null) instanceof String id
+                ? Optional.of(new Worker(parent.behaviour, id))
+                : Optional.empty();
+    }
+
+    @Override
     public boolean report(Node node, WorkerNotice notice) {
         Optional<LocalProcess> supervisor = Optional.ofNullable(node.here(notice.worker()))
                 .filter(LocalProcess::isWorker)

@@ -29,6 +29,9 @@ import java.util.function.UnaryOperator;
 /// state to the winner and to stop, then it is killed. Use `GlobalRegistry` where a key must never have two
 /// holders.
 ///
+/// If the two processes are copies of one worker of a [DistributedSupervisor], that supervisor decides instead, and
+/// the surviving copy keeps the key.
+///
 /// The names of an unreachable node are hidden until it is back. No name of a living process is lost.
 ///
 /// Keys and values are sent to other nodes. So they have to be JDK values, or records that the node lists in its

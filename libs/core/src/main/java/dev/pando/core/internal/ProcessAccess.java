@@ -2,6 +2,7 @@ package dev.pando.core.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.Behaviour;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.Exported;
@@ -71,6 +72,9 @@ public abstract class ProcessAccess {
         }
     }
 
+    /// A child of a distributed supervisor.
+    public record Worker(Behaviour supervisor, String id) {}
+
     /// The counters of a mailbox.
     ///
     /// @param taken how many messages the process has taken; wraps
@@ -117,6 +121,9 @@ public abstract class ProcessAccess {
     ///
     /// @return how many were not skipped
     public abstract int broadcast(Node node, List<Pid> receivers, Object message);
+
+    /// The worker that a local process is, or that has it in its supervision tree.
+    public abstract Optional<Worker> workerOf(Node node, Pid process);
 
     /// Sends a notice to the distributed supervisor of a local process, and returns whether there is one.
     public abstract boolean report(Node node, WorkerNotice notice);

@@ -28,7 +28,7 @@ public final class DuplicateNames extends ReplicatedNames {
     public RegistryEntry register(Object key, Pid pid, Object value) {
         requireSerializable(key, value);
         return switch (claim(key, pid, value)) {
-            case Claimed.Granted(Pid _, long stamp, long _) ->
+            case Claimed.Granted(Pid _, long stamp, long _, long _) ->
                 new RegistryEntry(key, pid, value, new Token(stamp, pid.node(), pid.incarnation()));
             case Claimed.Refused refused -> throw refused(refused);
             case Claimed.Taken(Pid holder) ->

@@ -2,6 +2,7 @@ package dev.pando.horde.internal.registry;
 
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireName;
+import dev.pando.horde.internal.WorkerIds;
 
 /// A change of one name, as the server of its node sends it to others.
 sealed interface NameChange {
@@ -17,8 +18,9 @@ sealed interface NameChange {
     /// A process of the server's node holds the name with this value.
     ///
     /// @param serial the serial number in the process's pid
+    /// @param worker see [WorkerIds]
     @WireName("dev.pando.horde.NameChange$Held")
-    record Held(Payload key, long stamp, long version, long serial, Payload value) implements NameChange {}
+    record Held(Payload key, long stamp, long version, long serial, Payload value, long worker) implements NameChange {}
 
     /// The name is no longer registered to the process.
     sealed interface Ended extends NameChange {}
@@ -35,7 +37,8 @@ sealed interface NameChange {
     static NameChange of(LogEntry entry) {
         Payload key = new Payload(entry.key);
         return switch (entry) {
-            case Grant grant -> new Held(key, grant.stamp, grant.version, grant.pid.serial(), new Payload(grant.value));
+            case Grant grant ->
+                new Held(key, grant.stamp, grant.version, grant.pid.serial(), new Payload(grant.value), grant.worker);
             case NameTombstone tombstone -> {
                 Grant lost = tombstone.lost;
                 yield lost == null

@@ -22,6 +22,9 @@ final class NameLog {
     private static final int NAMES_PER_TOMBSTONE = 4;
 
     final Pid server;
+    /// Whether this is the log of this node, and not a copy.
+    final boolean isOwn;
+
     private final ListNode head = new ListNode();
     private final Deque<NameTombstone> tombstones = new ArrayDeque<>();
     private final List<ReplicationCursor> cursors = new ArrayList<>();
@@ -30,8 +33,9 @@ final class NameLog {
     private int size;
     private long digest;
 
-    NameLog(Pid server) {
+    NameLog(Pid server, boolean isOwn) {
         this.server = server;
+        this.isOwn = isOwn;
     }
 
     /// The version of the last change, or 0.

@@ -4,6 +4,7 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.internal.WireAccess.Unreadable;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// a server sends each copy a delta, or the whole log.
 ///
 /// **Invariant.** When registrations of two logs conflict, every node chooses the same winner. Only the server of
-/// the losing registration removes it from its log.
+/// the losing registration removes it from its log. Copies of one worker do not conflict, see [UniqueIndex].
 final class NameTable {
 
     /// The version of a copy that has to be sent the whole log.
@@ -118,7 +119,7 @@ final class NameTable {
     NameTable(Pid server, NameIndex index, Outcome outcome) {
         this.index = index;
         this.outcome = outcome;
-        this.own = new NameLog(server);
+        this.own = new NameLog(server, true);
     }
 
     NameLog own() {
@@ -128,8 +129,8 @@ final class NameTable {
     // ---- names of this node
 
     /// Grants a name to a process of this node.
-    Grant grant(Object key, Pid pid, Object value, long stamp) {
-        Grant grant = new Grant(own, key, pid, value, stamp, own.nextVersion());
+    Grant grant(Object key, Pid pid, Object value, long stamp, long worker) {
+        Grant grant = new Grant(own, key, pid, value, stamp, own.nextVersion(), worker);
         own.append(grant);
         show(grant);
         return grant;
@@ -137,7 +138,8 @@ final class NameTable {
 
     /// Adds a name that was registered here before the registry's server restarted.
     Grant adopt(Grant former) {
-        Grant grant = new Grant(own, former.key, former.pid, former.value, former.stamp, own.nextVersion());
+        Grant grant =
+                new Grant(own, former.key, former.pid, former.value, former.stamp, own.nextVersion(), former.worker);
         grant.succeed(former);
         own.append(grant);
         replace(former, grant);
@@ -232,7 +234,7 @@ final class NameTable {
             return known.get().log.version();
         }
         Optional.ofNullable(copies.get(peer.node())).ifPresent(former -> leave(former.log.server));
-        copies.put(peer.node(), new Copy(new NameLog(peer)));
+        copies.put(peer.node(), new Copy(new NameLog(peer, false)));
         return 0;
     }
 
@@ -391,16 +393,22 @@ final class NameTable {
     }
 
     private static Grant grant(Copy copy, NameChange.Held held) {
-        return grant(copy, held, held.serial(), held.value());
+        return grant(copy, held, held.serial(), held.value(), held.worker());
     }
 
     private static Grant grant(Copy copy, NameChange.Lost lost) {
-        return grant(copy, lost, lost.serial(), lost.value());
+        return grant(copy, lost, lost.serial(), lost.value(), WorkerIds.NONE);
     }
 
-    private static Grant grant(Copy copy, NameChange change, long serial, Payload value) {
+    private static Grant grant(Copy copy, NameChange change, long serial, Payload value, long worker) {
         return new Grant(
-                copy.log, change.key().value(), copy.pid(serial), value.value(), change.stamp(), change.version());
+                copy.log,
+                change.key().value(),
+                copy.pid(serial),
+                value.value(),
+                change.stamp(),
+                change.version(),
+                worker);
     }
 
     /// Merges the value of a losing registration into the local winner. This node may not have seen the conflict:

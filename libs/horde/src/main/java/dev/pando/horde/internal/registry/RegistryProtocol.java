@@ -8,6 +8,7 @@ import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireName;
 import dev.pando.horde.RegistryStatus;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +29,9 @@ sealed interface RegistryProtocol {
         /// @param server the server that has granted the registration
         /// @param stamp the timestamp in the registration's token
         /// @param version the version of the registration in the server's log
+        /// @param worker see [WorkerIds]
         @WireName("dev.pando.horde.RegistryProtocol$Claimed$Granted")
-        record Granted(Pid server, long stamp, long version) implements Claimed {}
+        record Granted(Pid server, long stamp, long version, long worker) implements Claimed {}
 
         @WireName("dev.pando.horde.RegistryProtocol$Claimed$Taken")
         record Taken(Pid holder) implements Claimed {}

@@ -21,6 +21,7 @@ import dev.pando.core.wire.WireException;
 import dev.pando.horde.HordeRegistry;
 import dev.pando.horde.RegistryStatus;
 import dev.pando.horde.internal.GroupedLog;
+import dev.pando.horde.internal.WorkerIds;
 import dev.pando.horde.internal.registry.RegistryProtocol.Claimed;
 import dev.pando.horde.internal.registry.RegistryProtocol.Released;
 import dev.pando.horde.internal.registry.RegistryProtocol.Updated;
@@ -218,7 +219,7 @@ final class RegistryState implements NameTable.Outcome {
         }
         node.hybridClock().observe(claim.seen());
         Token token = node.nextToken();
-        Grant grant = table.grant(key, pid, claim.value().value(), token.stamp());
+        Grant grant = table.grant(key, pid, claim.value().value(), token.stamp(), WorkerIds.of(node, pid));
         // Runs in the process as it ends, before its monitors are notified. So the name is free on this node by then.
         Runnable ending = () -> names.index()
                 .ended(key, pid, token.stamp())
@@ -229,7 +230,7 @@ final class RegistryState implements NameTable.Outcome {
             return refused(pid);
         }
         scheduleFlush();
-        return new Claimed.Granted(Self.pid(), grant.stamp, grant.version);
+        return new Claimed.Granted(Self.pid(), grant.stamp, grant.version, grant.worker);
     }
 
     private static Claimed refused(Pid pid) {

@@ -25,6 +25,7 @@ import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.RegistryStatus;
+import dev.pando.horde.internal.WorkerIds;
 import dev.pando.horde.internal.registry.RegistryProtocol.Claimed;
 import dev.pando.horde.internal.registry.RegistryProtocol.Released;
 import dev.pando.horde.internal.registry.RegistryProtocol.Updated;
@@ -114,7 +115,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
         if (isAlwaysSerializable(key) && isAlwaysSerializable(value)) {
             return;
         }
-        NameChange change = new NameChange.Held(new Payload(key), 0, 0, 0, new Payload(value));
+        NameChange change = new NameChange.Held(new Payload(key), 0, 0, 0, new Payload(value), WorkerIds.NONE);
         node.cast(NOBODY, new RegistryProtocol.Replicate(new LogBatch(NOBODY, 0, 0, false, true, List.of(change))));
     }
 
@@ -142,8 +143,11 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
         long seen = node.hybridClock().last();
         Claimed claimed = node.call(
                 server.on(pid.node()), new RegistryProtocol.Claim(new Payload(key), pid, new Payload(value), seen));
-        if (claimed instanceof Claimed.Granted(Pid by, long stamp, long version) && !node.isHere(by)) {
-            learn(by, List.of(new NameChange.Held(new Payload(key), stamp, version, pid.serial(), new Payload(value))));
+        if (claimed instanceof Claimed.Granted(Pid by, long stamp, long version, long worker) && !node.isHere(by)) {
+            learn(
+                    by,
+                    List.of(new NameChange.Held(
+                            new Payload(key), stamp, version, pid.serial(), new Payload(value), worker)));
         }
         return claimed;
     }

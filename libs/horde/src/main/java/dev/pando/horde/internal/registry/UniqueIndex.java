@@ -18,6 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /// An index in which a key has one holder. Of several registrations the conflict policy chooses the one that
 /// callers find.
+///
+/// The policy does not choose between copies of one worker, because their supervisor may choose the other one, and
+/// needs the loser's state. Each copy holds the name on its own node until the supervisor ends it.
 final class UniqueIndex implements NameIndex {
 
     private static final Logger log = LoggerFactory.getLogger(HordeRegistry.class);
@@ -127,11 +130,16 @@ final class UniqueIndex implements NameIndex {
         if (claims.size() < 2) {
             contested.remove(key);
         }
-        Optional<Grant> winner =
-                claims.stream().filter(claim -> !claim.hasEnded()).reduce(this::stays);
+        Optional<Grant> winner = claims.stream()
+                .filter(claim -> !claim.hasEnded() && !hasLocalCopy(claim, claims))
+                .reduce(this::stays);
         claims.stream().filter(claim -> winner.filter(claim::equals).isEmpty()).forEach(this::unregistered);
         winner.ifPresent(this::put);
         return winner;
+    }
+
+    private static boolean hasLocalCopy(Grant claim, List<Grant> claims) {
+        return claims.stream().anyMatch(own -> own.log.isOwn && !own.hasEnded() && own.isCopyOf(claim));
     }
 
     /// Adds a registration, and then rechecks it. If the process exits concurrently, either the process or this

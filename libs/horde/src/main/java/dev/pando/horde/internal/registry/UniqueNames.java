@@ -37,7 +37,7 @@ public final class UniqueNames extends ReplicatedNames {
         return switch (claim(key, pid, value)) {
             case Claimed.Taken(Pid holder) -> new Registration.Taken(holder);
             case Claimed.Refused refused -> throw refused(refused);
-            case Claimed.Granted(Pid _, long stamp, long _) ->
+            case Claimed.Granted(Pid _, long stamp, long _, long _) ->
                 new Registration.Registered(new Token(stamp, pid.node(), pid.incarnation()));
         };
     }

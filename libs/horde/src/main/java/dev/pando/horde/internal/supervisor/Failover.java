@@ -208,7 +208,7 @@ final class Failover {
                 || dropIfUnrunnable(orphan)) {
             return;
         }
-        Optional<NodeName> chosen = placer.place(orphan.spec());
+        Optional<NodeName> chosen = placer.placeAvoiding(orphan.spec(), guard.avoidedFor(orphan));
         if (chosen.filter(node.name()::equals).isPresent()) {
             if (claim(orphan.spec())) {
                 takeOver(orphan);
@@ -248,6 +248,11 @@ final class Failover {
     /// long time.
     private boolean isKept(Entry orphan) {
         return orphan.isLost() ? peers.hasOwnerOf(orphan) : records.isMine(orphan);
+    }
+
+    /// See [PendingTakeOvers#noteRival].
+    void noteRival(Entry reported) {
+        takeOvers.ifPresent(open -> open.noteRival(reported));
     }
 
     /// Handles an acknowledgement, if it belongs to a pending take-over.

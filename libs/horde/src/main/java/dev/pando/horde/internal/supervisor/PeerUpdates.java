@@ -1,10 +1,8 @@
 package dev.pando.horde.internal.supervisor;
 
-import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Token;
-import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.builds.Builds;
@@ -17,6 +15,7 @@ import dev.pando.horde.internal.supervisor.local.LocalChildren;
 import dev.pando.horde.internal.supervisor.local.Merges;
 import dev.pando.horde.internal.supervisor.local.PausedChildren;
 import dev.pando.horde.internal.supervisor.local.PendingStarts;
+import dev.pando.horde.internal.supervisor.local.SuspendedStates;
 import dev.pando.horde.internal.supervisor.moves.Adoptions;
 import dev.pando.horde.internal.supervisor.moves.Moves;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
@@ -25,7 +24,6 @@ import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.Sync;
 import dev.pando.horde.internal.supervisor.protocol.Tombstone;
 import dev.pando.horde.internal.supervisor.quorum.Guard;
-import dev.pando.horde.internal.supervisor.replication.Loss;
 import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
@@ -42,7 +40,6 @@ import java.util.Set;
 /// Confined to the server's process.
 final class PeerUpdates {
 
-    private final Node node;
     private final Peers peers;
     private final RecordStore records;
     private final Specs specs;
@@ -60,6 +57,7 @@ final class PeerUpdates {
     private final Moves moves;
     private final Merges merges;
     private final ConflictLosers losers;
+    private final SuspendedStates suspendedStates;
 
     /// The updates whose senders wait for a confirmation.
     private final Map<Pid, List<Token>> applied = new LinkedHashMap<>();
@@ -67,7 +65,6 @@ final class PeerUpdates {
     private boolean mayAdvanceMoves;
 
     PeerUpdates(
-            Node node,
             Peers peers,
             RecordStore records,
             Specs specs,
@@ -84,8 +81,8 @@ final class PeerUpdates {
             Adoptions adoptions,
             Moves moves,
             Merges merges,
-            ConflictLosers losers) {
-        this.node = node;
+            ConflictLosers losers,
+            SuspendedStates suspendedStates) {
         this.peers = peers;
         this.records = records;
         this.specs = specs;
@@ -103,6 +100,7 @@ final class PeerUpdates {
         this.moves = moves;
         this.merges = merges;
         this.losers = losers;
+        this.suspendedStates = suspendedStates;
     }
 
     Entry fromOwner(Entry entry) {
@@ -203,6 +201,8 @@ final class PeerUpdates {
         if (adoptions.isOutdated(received)) {
             return;
         }
+        withdrawIfEnded(received);
+        failover.noteRival(received);
         Replica.Change change = records.merge(received).orElse(null);
         if (change != null) {
             Entry before = change.before().orElse(null);
@@ -216,6 +216,14 @@ final class PeerUpdates {
         }
         if (!received.yields() && records.isContested(received.key())) {
             records.mine(received.key()).ifPresent(mine -> keepWinner(mine, received));
+        }
+        lostStates.retractIfReturned(received);
+    }
+
+    /// Ends a copy that a node has moved or taken over without knowing that the child had ended.
+    private void withdrawIfEnded(Entry copy) {
+        if (records.outlivesItsEnd(copy)) {
+            applyTombstone(records.withdrawFor(copy));
         }
     }
 
@@ -233,12 +241,8 @@ final class PeerUpdates {
     private void giveUp(Entry mine, Entry winner) {
         Optional<Pid> process = mine.pid();
         List<Ref> merged = process.map(merges::mergedBy).orElse(List.of());
-        // The node that has taken it over has counted the loss, unless it runs release 0.6 or earlier.
-        if (mine.state() == ChildState.SUSPENDED
-                && mine.isHandoff()
-                && !node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)
-                && winner.claim().takeOvers() > mine.claim().takeOvers()) {
-            lostStates.count(mine.id(), Loss.takenOverWithoutQuorum(node));
+        if (!adoptions.isOpen(mine.key())) {
+            suspendedStates.surrender(mine, winner);
         }
         children.forgetLoser(mine);
         records.giveUp(mine);
@@ -254,6 +258,7 @@ final class PeerUpdates {
             });
             change.after().ifPresent(children::settle);
         });
+        records.get(tombstone.key()).ifPresent(this::withdrawIfEnded);
         fenced.restart(tombstone.key());
     }
 }

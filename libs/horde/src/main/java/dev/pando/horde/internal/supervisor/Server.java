@@ -14,9 +14,11 @@ import dev.pando.core.Step;
 import dev.pando.core.Via;
 import dev.pando.core.internal.lifecycle.Join;
 import dev.pando.horde.SupervisorOptions;
+import dev.pando.horde.internal.WorkerIds;
 import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
 import dev.pando.horde.internal.supervisor.directory.Gateways;
 import dev.pando.horde.internal.supervisor.local.ChildNames;
+import dev.pando.horde.internal.supervisor.placement.ConsistentHash;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.util.Optional;
 import java.util.function.Function;
@@ -35,7 +37,14 @@ public record Server(
         Gateways gateways,
         ChildNames names,
         Succession succession)
-        implements GenServer<SupervisorProtocol, SupervisorState>, HandOver.NameArbiter, Join.Participant {
+        implements GenServer<SupervisorProtocol, SupervisorState>, HandOver.NameArbiter, Join.Participant, WorkerIds {
+
+    @Override
+    public long fingerprint(String id) {
+        String scope =
+                gateways.scope().map(own -> own.label() + "=" + own.value()).orElse("");
+        return ConsistentHash.fingerprint(directory.supervisor(), scope, id);
+    }
 
     @Override
     public Registration taken(Pid child, Via wanted, Pid holder, Supplier<Registration> claim) {

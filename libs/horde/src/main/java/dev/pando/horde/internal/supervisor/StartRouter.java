@@ -29,8 +29,9 @@ import java.util.Optional;
 /// node remembers the request, and repeats it if the target is lost or does not answer for a while. So the caller
 /// either gets the child or times out.
 ///
-/// If the chosen node cannot run the spec of a new child, it delegates the start to a node that can. It sends all
-/// further requests there too, until it has the child's record. So requests from different builds start one copy.
+/// All requests for a new child go to its [arbiter][Placer#arbiter]. That node delegates the start if it cannot run
+/// the spec, or if the placement prefers another node. It sends all further requests there too, until it has the
+/// child's record. So nodes with different builds, or different views of the loads, start one copy.
 final class StartRouter {
 
     private static final int HOPS_MAX = 3;
@@ -49,7 +50,9 @@ final class StartRouter {
     private final Map<String, Delegation> delegations = new LinkedHashMap<>();
     private long ticks;
 
-    private record Delegation(Pid server, long tick) {}
+    /// @param removal the child's [RecordStore#lastRemoval] at the latest request
+    /// @param isRepeated whether several requests were sent, of which one may still start the child again
+    private record Delegation(Pid server, long tick, long removal, boolean isRepeated) {}
 
     StartRouter(
             NodeName self,
@@ -127,29 +130,28 @@ final class StartRouter {
     }
 
     private void routeToPlace(ChildSpec spec, Pid requester, int hops) {
-        Optional<NodeName> chosen = placer.place(spec).or(() -> placer.lastResort(spec));
+        boolean isNew = records.get(new Payload(spec.id())).isEmpty();
+        Optional<NodeName> chosen =
+                (isNew ? placer.arbiter(spec) : placer.place(spec)).or(() -> placer.lastResort(spec));
         boolean here = chosen.filter(self::equals).isPresent();
         if (here || (hops >= HOPS_MAX && placer.mayRunHere(spec, false))) {
-            startOrDelegate(spec, requester, hops);
+            startOrDelegate(spec, requester, isNew && here && hops <= HOPS_MAX);
         } else {
+
             chosen.flatMap(peers::on).ifPresent(server -> pass(server, spec, requester, hops));
         }
     }
 
-    private void startOrDelegate(ChildSpec spec, Pid requester, int hops) {
+    private void startOrDelegate(ChildSpec spec, Pid requester, boolean mayDelegate) {
         ChildSpec own = specs.successor(spec, Owner.of(requester));
-        boolean mayDelegate =
-                hops < HOPS_MAX && records.get(new Payload(spec.id())).isEmpty();
-        Optional<Pid> delegate = Optional.ofNullable(delegations.get(spec.id()))
-                .map(Delegation::server)
-                .filter(peers::knows)
-                .or(() -> Specs.isReadable(own)
-                        ? Optional.empty()
-                        : placer.delegate(spec, requester).flatMap(peers::on))
+        Optional<Pid> delegate = openDelegation(spec)
+                .or(() -> (Specs.isReadable(own) ? placer.arbitrate(spec, requester) : placer.delegate(spec, requester))
+                        .flatMap(peers::on))
                 .filter(_ -> mayDelegate && (Specs.isReadable(own) || peers.comparesTypes(requester)));
         if (delegate.isPresent()) {
             delegate(delegate.get(), spec, requester);
         } else if (Specs.isReadable(own)) {
+            delegations.remove(spec.id());
             startHere(own, requester);
         } else {
             String why =
@@ -158,11 +160,20 @@ final class StartRouter {
         }
     }
 
+    /// The server that an earlier request may still make start the child.
+    private Optional<Pid> openDelegation(ChildSpec spec) {
+        return Optional.ofNullable(delegations.get(spec.id()))
+                .filter(earlier ->
+                        earlier.isRepeated() || records.lastRemoval(new Payload(spec.id())) <= earlier.removal())
+                .map(Delegation::server)
+                .filter(server -> peers.knows(server) && placer.isCandidate(server.node(), spec));
+    }
+
     private void delegate(Pid server, ChildSpec spec, Pid requester) {
-        delegations.merge(
+        long removal = records.lastRemoval(new Payload(spec.id()));
+        delegations.put(
                 spec.id(),
-                new Delegation(server, ticks),
-                (earlier, now) -> earlier.server().equals(server) ? earlier : now);
+                new Delegation(server, ticks, removal, openDelegation(spec).isPresent()));
         if (Specs.isReadable(spec)) {
             pass(server, spec, requester, HOPS_MAX);
         } else {
@@ -190,6 +201,11 @@ final class StartRouter {
             pending.setTarget(spec.id(), server);
         } else {
             forwarded.add(new ForwardedRequests.Request(spec.id(), requester, server));
+        }
+        Payload key = new Payload(spec.id());
+        if (hops > 0 && records.get(key).isEmpty()) {
+            // Otherwise the receiver may spend the last hop on a former owner.
+            peers.sendTombstones(server, key);
         }
         peers.outbox().send(server, new SupervisorProtocol.Place(spec, requester, hops + 1));
     }

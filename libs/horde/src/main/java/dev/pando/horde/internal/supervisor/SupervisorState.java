@@ -203,7 +203,7 @@ final class SupervisorState {
                 directory,
                 lostStates,
                 eventLog);
-        var suspendedStates = new SuspendedStates(node, replica, records, children);
+        var suspendedStates = new SuspendedStates(node, replica, records, children, moves, merges, lostStates);
         this.fenced = new FencedChildren(records, children);
         this.failover = new Failover(
                 node, records, replica, peers, placer, specs, children, lostStates, guard, otherScopes, takeOvers);
@@ -211,7 +211,6 @@ final class SupervisorState {
                 node, supervisor, guard, records, children, suspendedStates, moves, pending, failover);
         this.router = new StartRouter(node.name(), records, peers, placer, specs, pending, children, failover);
         this.updates = new PeerUpdates(
-                node,
                 peers,
                 records,
                 specs,
@@ -228,7 +227,8 @@ final class SupervisorState {
                 adoptions,
                 moves,
                 merges,
-                losers);
+                losers,
+                suspendedStates);
         this.shutdown =
                 new GracefulShutdown(node, directory, records, peers, children, moves, merges, losers, lostStates);
         this.startup =
@@ -448,6 +448,7 @@ final class SupervisorState {
         names.tick();
         fenced.restartAll();
         failover.claimOrphans();
+        directory.outages().setFailoverObstacles(guard.obstacles());
         eventLog.tick();
         lostStates.listen();
         directory.setLoad(replica.countOwnedBy(node.name()), drainTime);
@@ -529,6 +530,11 @@ final class SupervisorState {
         @Override
         public Entry markHandingOver(Entry entry, Optional<Pid> pid, boolean announces) {
             return records.markHandingOver(entry, pid, announces);
+        }
+
+        @Override
+        public void promote(Entry entry) {
+            records.promote(entry);
         }
 
         @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,7 +72,7 @@ class NameLogTest {
     /// The log of one server and what is in it.
     private static final class Model {
         final Pid server = new Pid(NodeName.of("a"), 1, 1);
-        final NameLog log = new NameLog(server);
+        final NameLog log = new NameLog(server, true);
         final List<Grant> names = new ArrayList<>();
         final List<Peer> peers = new ArrayList<>();
         private long stamps;
@@ -124,7 +125,7 @@ class NameLogTest {
 
         void grant() {
             stamps++;
-            Grant grant = new Grant(log, "k" + stamps % 7, server, stamps, stamps, log.nextVersion());
+            Grant grant = new Grant(log, "k" + stamps % 7, server, stamps, stamps, log.nextVersion(), WorkerIds.NONE);
             log.append(grant);
             names.add(grant);
         }
@@ -155,7 +156,7 @@ class NameLogTest {
         }
 
         NameLog copy(Peer peer) {
-            NameLog copy = new NameLog(server);
+            NameLog copy = new NameLog(server, false);
             peer.names
                     .values()
                     .forEach(held -> copy.append(new Grant(
@@ -164,7 +165,8 @@ class NameLogTest {
                             new Pid(server.node(), 1, held.serial()),
                             held.value().value(),
                             held.stamp(),
-                            held.version())));
+                            held.version(),
+                            held.worker())));
             return copy;
         }
     }

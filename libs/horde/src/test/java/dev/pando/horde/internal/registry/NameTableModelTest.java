@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.core.Pid;
 import dev.pando.core.RegistryEntry;
 import dev.pando.horde.ConflictPolicy;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -205,7 +206,8 @@ class NameTableModelTest {
                 return null;
             }
             stamps++;
-            Grant grant = share.table.grant(key, share.process(1000 + stamps), 1L << stamps % 60, stamps);
+            Grant grant =
+                    share.table.grant(key, share.process(1000 + stamps), 1L << stamps % 60, stamps, WorkerIds.NONE);
             living.put(stamps, grant);
             tellAll(at);
             return grant;

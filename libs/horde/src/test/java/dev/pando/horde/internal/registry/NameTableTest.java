@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import dev.pando.core.Pid;
 import dev.pando.horde.ConflictPolicy;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,7 @@ class NameTableTest {
     void aProcessThatEndsWhileItsValueChangesLeavesNothing() {
         for (Share share : List.of(a, Share.duplicate(Share.pid("a", 1, 1)))) {
             NameTable table = new NameTable(share.server, new Interrupted(share.index), share);
-            Grant grant = table.grant("x", share.process(7), 1, 1);
+            Grant grant = table.grant("x", share.process(7), 1, 1, WorkerIds.NONE);
 
             table.update(grant, 2);
             table.end(grant);
@@ -187,7 +188,7 @@ class NameTableTest {
         a.meet(b);
         for (long serial : List.of(7L, 7L, 8L, 7L)) {
             long stamp = a.table.own().version() + 1;
-            a.table.grant("name-" + stamp, a.process(serial), 0, stamp);
+            a.table.grant("name-" + stamp, a.process(serial), 0, stamp, WorkerIds.NONE);
         }
         a.tellAll(b, 10);
 
@@ -256,9 +257,9 @@ class NameTableTest {
         Share one = Share.unique("a", union);
         Share two = Share.unique("b", union);
         Share three = Share.unique("c", union);
-        one.table.grant("x", one.process(7), "a", 1);
-        Grant second = two.table.grant("x", two.process(7), "b", 2);
-        three.table.grant("x", three.process(7), "c", 3);
+        one.table.grant("x", one.process(7), "a", 1, WorkerIds.NONE);
+        Grant second = two.table.grant("x", two.process(7), "b", 2, WorkerIds.NONE);
+        three.table.grant("x", three.process(7), "c", 3, WorkerIds.NONE);
         one.meet(two);
         two.tellAll(one, 10);
         two.table.update(second, "d");
@@ -278,8 +279,8 @@ class NameTableTest {
         Share winner = Share.unique("a", union);
         Share loser = Share.unique("b", union);
         Share third = Share.unique("c", union);
-        winner.table.grant("x", winner.process(7), "a", 1);
-        loser.table.grant("x", loser.process(7), "b", 2);
+        winner.table.grant("x", winner.process(7), "a", 1, WorkerIds.NONE);
+        loser.table.grant("x", loser.process(7), "b", 2, WorkerIds.NONE);
         List.of(winner, third).forEach(loser::meet);
         winner.tellAll(loser, 10);
         assertThat(loser.lost).hasSize(1);
@@ -299,12 +300,12 @@ class NameTableTest {
         ConflictPolicy union = ConflictPolicy.merging(NameTableTest::union);
         Share winner = Share.unique("a", union);
         Share loser = Share.unique("b", union);
-        Grant first = winner.table.grant("x", winner.process(7), "a", 1);
-        loser.table.grant("x", loser.process(7), "b", 2);
+        Grant first = winner.table.grant("x", winner.process(7), "a", 1, WorkerIds.NONE);
+        loser.table.grant("x", loser.process(7), "b", 2, WorkerIds.NONE);
         winner.meet(loser);
         winner.tellAll(loser, 10);
         winner.table.end(first);
-        winner.table.grant("x", winner.process(8), "c", 3);
+        winner.table.grant("x", winner.process(8), "c", 3, WorkerIds.NONE);
 
         loser.tellAll(winner, 10);
 
@@ -322,7 +323,7 @@ class NameTableTest {
         List<Share> shares =
                 List.of(Share.unique("a", sum), Share.unique("b", sum), Share.unique("c", sum), Share.unique("d", sum));
         for (int i = 0; i < 4; i++) {
-            shares.get(i).table.grant("x", shares.get(i).process(7), 1, 1 + i);
+            shares.get(i).table.grant("x", shares.get(i).process(7), 1, 1 + i, WorkerIds.NONE);
         }
         Share winner = shares.getFirst();
         for (Share loser : shares.subList(1, 4)) {

@@ -6,6 +6,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,8 @@ public final class RegistryInternals {
 
     /// One of each message by which a server tells others of the key `x` and the value `m`.
     public static List<Cast> messages(Pid server, Token token) {
-        NameChange held = new NameChange.Held(new Payload("x"), 1, 1, server.serial(), new Payload("from nowhere"));
+        NameChange held = new NameChange.Held(
+                new Payload("x"), 1, 1, server.serial(), new Payload("from nowhere"), WorkerIds.NONE);
         MetaTable.Meta meta = new MetaTable.Meta(new Payload("m"), Optional.of(new Payload(1)), token);
         return List.of(
                 new RegistryProtocol.Replicate(new LogBatch(server, 0, 1, true, true, List.of(held))),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.horde.ConflictPolicy;
+import dev.pando.horde.internal.WorkerIds;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -80,7 +81,7 @@ final class Share implements NameTable.Outcome, NameIndex.Listener {
     }
 
     Grant grant(Object key, long stamp) {
-        return table.grant(key, process(1000 + stamp), "v" + stamp, stamp);
+        return table.grant(key, process(1000 + stamp), "v" + stamp, stamp, WorkerIds.NONE);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.pando.horde.internal.supervisor.protocol.Entry;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -25,11 +26,13 @@ public final class Outages {
     /// @param cause known only to the child's node
     private record Outage(Entry child, long sinceNanos, Optional<ExitReason> cause) {
 
-        String describe() {
+        String describe(Map<NodeName, String> obstacles) {
             NodeName owner = child.claim().owner();
             String state = switch (child.state()) {
                 case CRASHED -> "has crashed too often on " + owner;
-                case LOST_OWNER -> "has lost its node " + owner + ", and no other node has taken it over";
+                case LOST_OWNER ->
+                    "has lost its node " + owner + ", and no other node has taken it over"
+                            + (obstacles.containsKey(owner) ? ", because " + obstacles.get(owner) : "");
                 case SUSPENDED -> "waits for a quorum on " + owner;
                 case STARTING -> "has not finished its start on " + owner;
                 case PENDING, RUNNING, HANDING_OVER, STOPPING -> "waits for its restart on " + owner;
@@ -46,6 +49,7 @@ public final class Outages {
 
     private final LossLedger losses;
     private final WorkerSymptoms symptoms;
+    private volatile Map<NodeName, String> failoverObstacles = Map.of();
 
     public Outages(Clock clock) {
         this.clock = clock;
@@ -68,6 +72,11 @@ public final class Outages {
 
     public void setCause(String id, ExitReason cause) {
         outages.computeIfPresent(id, (_, known) -> new Outage(known.child(), known.sinceNanos(), Optional.of(cause)));
+    }
+
+    /// Sets why the children of each lost node cannot fail over yet.
+    public void setFailoverObstacles(Map<NodeName, String> byOwner) {
+        failoverObstacles = byOwner;
     }
 
     void remove(String id) {
@@ -107,7 +116,7 @@ public final class Outages {
         return down.stream()
                 .min(Comparator.comparing((Outage one) -> one.cause().isEmpty())
                         .thenComparing(one -> one.child().id()))
-                .map(example -> new Finding(down.size(), example.describe()));
+                .map(example -> new Finding(down.size(), example.describe(failoverObstacles)));
     }
 
     public Optional<Finding> unsubscribed() {

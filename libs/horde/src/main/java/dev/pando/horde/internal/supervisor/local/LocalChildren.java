@@ -242,7 +242,7 @@ public final class LocalChildren {
         local(key).inheritance = Optional.of(inheritance);
     }
 
-    private Optional<Inheritance> inheritance(Payload key) {
+    Optional<Inheritance> inheritance(Payload key) {
         return Optional.ofNullable(locals.get(key)).flatMap(local -> local.inheritance);
     }
 

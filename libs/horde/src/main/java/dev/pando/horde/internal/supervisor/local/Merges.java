@@ -5,13 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Exported;
 import dev.pando.core.HandOver;
-import dev.pando.core.Handoff;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
-import dev.pando.core.internal.WireAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
@@ -154,7 +152,7 @@ public final class Merges {
         if (states == null) {
             return;
         }
-        states.removeIf(one -> replica.hasEnded(key, one.copy.claim()));
+        states.removeIf(one -> replica.hasEnded(one.copy));
         // One state may restart the child, so each looks at the current record.
         states.removeIf(one -> replica.get(key)
                 .filter(entry -> entry.state() == ChildState.RUNNING)
@@ -273,11 +271,11 @@ public final class Merges {
         Pid pid = running.pid().orElseThrow();
         Set<Ref> before = new LinkedHashSet<>(mergedBy(pid));
         if (!before.contains(receipt.state())) {
-            boolean dropsOne = hasDefaultMerge(running);
+            boolean dropsOne = running.isHandoff() && !running.hasMerge();
             if (dropsOne) {
                 lostStates.count(running.id(), Loss.noMergeMethod());
             }
-            Optional<Token> earlier = receipt.began().filter(began -> began.compareTo(running.began()) < 0);
+            Optional<Token> earlier = receipt.began().filter(running::beganAfter);
             if (earlier.isPresent() && running.claim().takeOvers() == 0 && dropsOne) {
                 List<Ref> ids = new ArrayList<>(receipt.contained());
                 ids.add(receipt.state());
@@ -290,13 +288,6 @@ public final class Merges {
         before.add(receipt.state());
         merged.put(pid, new MergedIds(List.copyOf(before), node.host().clock().nanos()));
         return true;
-    }
-
-    private static boolean hasDefaultMerge(Entry child) {
-        Class<?> type = child.spec().behaviour().getClass();
-        return child.isHandoff()
-                && WireAccess.get().declaringClass(type, "merge", Object.class, Object.class, int.class)
-                        == Handoff.class;
     }
 
     /// Notes the ids of the states that were merged into a process's initial state.

@@ -10,19 +10,27 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.ChildState;
+import dev.pando.horde.internal.supervisor.moves.Moves;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.Sync;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 import dev.pando.horde.internal.supervisor.replication.Replica;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Saves the states of the children that stop because this node has lost its quorum, and decides whether they may
 /// resume with them. Confined to the server's process.
 ///
 /// **Problem.** A saved state is stale if another copy of the child has run meanwhile. That copy's record replaces
-/// the one of this node, and so discards the state. But a copy that was passivated or terminated leaves no record.
+/// the one of this node, see [#surrender]. But a copy that was passivated or terminated leaves no record.
 ///
 /// **Approach.** Each server remembers the latest take-over whose record is gone, and reports it in the initial sync.
 /// A majority confirms each take-over, so the next quorum of this node includes a server that reports it.
@@ -36,27 +44,51 @@ public final class SuspendedStates {
     private final Replica replica;
     private final RecordStore records;
     private final LocalChildren children;
+    private final Moves moves;
+    private final Merges merges;
+    private final LostStates lostStates;
     private final Map<Pid, Request> exporting = new LinkedHashMap<>();
+    /// The ids of the states that this suspension saves, see [Merges].
+    private final Map<Payload, Ref> stateIds = new HashMap<>();
+
     private long knownTakeOver;
     private boolean metOlderRelease;
 
-    public SuspendedStates(Node node, Replica replica, RecordStore records, LocalChildren children) {
+    public SuspendedStates(
+            Node node,
+            Replica replica,
+            RecordStore records,
+            LocalChildren children,
+            Moves moves,
+            Merges merges,
+            LostStates lostStates) {
         this.node = node;
         this.replica = replica;
         this.records = records;
         this.children = children;
+        this.moves = moves;
+        this.merges = merges;
+        this.lostStates = lostStates;
     }
 
     public void beginSuspension() {
         knownTakeOver = replica.latestTakeOver();
         metOlderRelease = false;
+        stateIds.clear();
     }
 
     /// Stops the process of a child, once it has exported its state if it has one.
     void stop(Entry child, Pid pid, boolean hasState) {
-        if (hasState) {
+        Moves.Taken offered = moves.taken(child.key()).orElse(null);
+        if (hasState && offered != null) {
+            // The process waits for the end of its move, and would not export again.
+            stateIds.put(child.key(), offered.id());
+            children.inherit(child.key(), new Inheritance.Of(offered.state()));
+            Self.exit(pid, ExitReason.shutdown());
+        } else if (hasState) {
             var request = new Request(child, node.newRef());
             exporting.put(pid, request);
+            stateIds.put(child.key(), request.id());
             ProcessAccess.get()
                     .suspend(node, pid, request.id(), Self.pid(), Export.withoutWaiting(node, Export.Turn.BEFORE_STOP));
         } else {
@@ -113,6 +145,7 @@ public final class SuspendedStates {
     /// Starts a suspended child again, now that this node has synced with a majority.
     public void resume(Entry child) {
         Payload key = child.key();
+        stateIds.remove(key);
         if (children.hasInheritedState(key) && (metOlderRelease || replica.latestEndedTakeOver() > knownTakeOver)) {
             children.inherit(key, lost("another copy may have run while " + node + " had no quorum"));
         }
@@ -121,6 +154,27 @@ public final class SuspendedStates {
             children.end(key);
         } else {
             children.launch(key);
+        }
+    }
+
+    /// Merges or counts the saved state of a child that has lost a conflict before it could resume. The state of
+    /// a running copy is left to [ConflictLosers].
+    public void surrender(Entry mine, Entry winner) {
+        Optional<Ref> id = Optional.ofNullable(stateIds.remove(mine.key()));
+        if (!mine.isHandoff() || mine.serves() || mine.state() == ChildState.STOPPING) {
+            return;
+        }
+        boolean isSuspended = mine.state() == ChildState.SUSPENDED;
+        if (isSuspended && winner.claim().takeOvers() > mine.claim().takeOvers()) {
+            // The node that has taken it over has counted the loss, unless it runs release 0.6 or earlier.
+            if (!node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)) {
+                lostStates.count(mine.id(), Loss.takenOverWithoutQuorum(node));
+            }
+        } else if (children.inheritance(mine.key()).orElse(null) instanceof Inheritance.Of(Exported state)
+                && (!isSuspended || winner.claim().isSiblingOf(mine.claim()))) {
+            merges.hold(mine, id.orElseGet(node::newRef), state, List.of());
+        } else if (isSuspended && (id.isPresent() || children.hasInheritedState(mine.key()))) {
+            lostStates.count(mine.id(), Loss.replacedWithoutQuorum(node));
         }
     }
 

@@ -113,7 +113,8 @@ public final class Adoptions {
                 Optional.empty(),
                 false,
                 adopt.cause(),
-                theirs.stateOrigin()));
+                theirs.stateOrigin(),
+                theirs.firstStart()));
         return true;
     }
 
@@ -176,6 +177,11 @@ public final class Adoptions {
             restores.recordFailure(adoption.former(), reason);
         }
         refuse(adoption, reason, true);
+    }
+
+    /// Whether a child has yet to run here, so that its former owner still has its state.
+    public boolean isOpen(Payload key) {
+        return open.containsKey(key);
     }
 
     /// Removes and returns the pending adoption of a child.

@@ -122,6 +122,9 @@ public final class Moves {
         /// Replicates pending changes to the peers now, if a child has one.
         void flushIfChanged(Payload key);
 
+        /// Makes a child, and its later moves, win against the copies that its earlier offers may have started.
+        void promote(Entry entry);
+
         /// Gives up a child that another node has adopted.
         void giveUp(Entry former, Entry now);
 
@@ -609,7 +612,8 @@ public final class Moves {
     public boolean complete(Entry now, Token former) {
         Move move = adopting(now.id(), former);
         Entry mine = context.mine(now.key()).orElse(null);
-        if (move == null) {
+        // The late answer to an abandoned offer names the same token.
+        if (move == null || (mine != null && !now.claim().continues(mine.claim()))) {
             return false;
         }
         flow.markAnswered(move.suspension, now());
@@ -709,7 +713,7 @@ public final class Moves {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step && !context.isLeaving()) {
             if (move.phase != Phase.SUSPENDING) {
-                stay(move, new ExitReason.Timeout(timeout));
+                abandonOffer(move, new ExitReason.Timeout(timeout));
             } else if (move.hasAnswered || move.isRetryScheduled) {
                 startTimeout(move);
             } else {
@@ -722,7 +726,12 @@ public final class Moves {
     public void redirectFrom(Pid server) {
         List.copyOf(open.values()).stream()
                 .filter(move -> move.target.equals(server) && move.phase == Phase.ADOPTING)
-                .forEach(move -> offerElsewhereOrStay(move, new ExitReason.NoConnection(server.node())));
+                .forEach(move -> abandonOffer(move, new ExitReason.NoConnection(server.node())));
+    }
+
+    private void abandonOffer(Move move, ExitReason reason) {
+        context.mine(move.key).ifPresent(context::promote);
+        offerElsewhereOrStay(move, reason);
     }
 
     /// Cancels a move that still waits for its child, of which no other node knows yet.

@@ -55,6 +55,15 @@ public record ConsistentHash() implements Placement {
         return pids.stream().max(byWeight.thenComparing(Comparator.naturalOrder()));
     }
 
+    /// A hash of several texts, in their order.
+    public static long fingerprint(String... parts) {
+        long hash = FNV_OFFSET;
+        for (String part : parts) {
+            hash = mix(fnv1a(hash, part));
+        }
+        return hash;
+    }
+
     /// The candidates by descending hash for the id.
     static Stream<Candidate> inOrder(String id, List<Candidate> candidates) {
         return weighed(id, 0, candidates).sorted(BY_WEIGHT.reversed()).map(Weighed::candidate);

@@ -7,6 +7,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Candidate;
+import dev.pando.horde.Placement;
 import dev.pando.horde.SupervisorOptions;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.builds.Builds;
@@ -37,6 +38,7 @@ public final class Placer {
     private final Builds builds;
     private final Specs specs;
     private final GroupedLog eventLog;
+    private final boolean needsArbiter;
     private boolean stopping;
 
     public Placer(
@@ -54,12 +56,56 @@ public final class Placer {
         this.builds = builds;
         this.specs = specs;
         this.eventLog = eventLog;
+        this.needsArbiter = readsRecords(options.placement());
     }
 
-    /// The node for a child; empty if placement chooses none, or fails. Only this method observes the delay of
-    /// a [DelayedPlacement]. The others serve planned moves, which start no second copy.
+    /// Whether a built-in placement depends on replicated records, so that nodes with the same candidates can differ.
+    private static boolean readsRecords(Placement placement) {
+        return switch (placement) {
+            case BoundedLoad _, RandomPlacement _ -> true;
+            case LabelPlacement labelled -> readsRecords(labelled.among());
+            case QuorumPlacement guarded -> readsRecords(guarded.among());
+            default -> false;
+        };
+    }
+
+    /// The node for a child; empty if placement chooses none, or fails. Starts and failovers observe the delay of
+    /// a [DelayedPlacement]. Planned moves do not, because they start no second copy.
     public Optional<NodeName> place(ChildSpec spec) {
         return place(spec, candidates(spec), peers.labels()::absence);
+    }
+
+    /// As [#place], but chooses one of the given nodes only if no other one may run the child.
+    public Optional<NodeName> placeAvoiding(ChildSpec spec, Set<NodeName> avoided) {
+        if (avoided.isEmpty()) {
+            return place(spec);
+        }
+        List<Candidate> others = candidates(spec).stream()
+                .filter(candidate -> !avoided.contains(candidate.node()))
+                .toList();
+        return place(spec, others, peers.labels()::absence).or(() -> place(spec));
+    }
+
+    /// The node that decides where a new child starts: the placement's choice without loads and history.
+    public Optional<NodeName> arbiter(ChildSpec spec) {
+        if (!needsArbiter) {
+            return place(spec);
+        }
+        List<Candidate> unloaded = candidates(spec).stream()
+                .map(candidate -> new Candidate(candidate.node(), candidate.labels(), 0))
+                .toList();
+        return place(spec, 0, unloaded, peers.labels()::absence);
+    }
+
+    /// The node on which this node, as the [#arbiter], starts a new child; empty for itself.
+    public Optional<NodeName> arbitrate(ChildSpec spec, Pid requester) {
+        if (!needsArbiter) {
+            return Optional.empty();
+        }
+        return place(spec)
+                .filter(chosen -> peers.on(chosen)
+                        .filter(server -> specs.canRun(Owner.of(server), spec, Owner.of(requester)))
+                        .isPresent());
     }
 
     /// The node for a child that a caller needs while all suitable nodes shut down.
@@ -90,6 +136,10 @@ public final class Placer {
         return peers.with(resources(spec)).contains(node.name())
                 && (lastResort || !isHalted(Owner.of(Self.pid())))
                 && place(spec, List.of(candidate(node.name())), Absence.FOREVER).isPresent();
+    }
+
+    public boolean isCandidate(NodeName other, ChildSpec spec) {
+        return candidates(spec).stream().anyMatch(candidate -> candidate.node().equals(other));
     }
 
     /// Whether the build of any node can run a child, even if that node takes none now.
@@ -183,10 +233,13 @@ public final class Placer {
         return new Candidate(of, peers.labels().of(of), replica.countOwnedBy(of));
     }
 
-    /// Calls the placement. An exception must not end the server, which would also end all children of this node.
     private Optional<NodeName> place(ChildSpec spec, List<Candidate> candidates, Absence absence) {
+        return place(spec, replica.draw(new Payload(spec.id())), candidates, absence);
+    }
+
+    /// Calls the placement. An exception must not end the server, which would also end all children of this node.
+    private Optional<NodeName> place(ChildSpec spec, long draw, List<Candidate> candidates, Absence absence) {
         try {
-            long draw = replica.draw(new Payload(spec.id()));
             return candidates.isEmpty()
                     ? Optional.empty()
                     : DelayedPlacement.ask(options.placement(), spec.id(), draw, candidates, absence);

@@ -40,6 +40,7 @@ public final class BatchReader {
     private int nextSpec;
     private int nextState;
     private int nextCrashes;
+    private int nextFirstStart;
     private long lastStamp;
 
     private BatchReader(Batch batch) {
@@ -93,16 +94,19 @@ public final class BatchReader {
         ChildSpec spec = spec();
         Token token = token();
         long version = stamp();
+        int takeOvers = (int) number();
+        boolean hasFirstStart = takeOvers > 0 && !batch.firstStarts().isEmpty();
         return new Entry(
                 new Payload(spec.id()),
-                new Claim(token, (int) number(), flag() ? token() : token),
+                new Claim(token, takeOvers, flag() ? token() : token),
                 version,
                 spec,
                 STATES.get((int) number()),
                 flag() ? Optional.of(pid()) : Optional.empty(),
                 flag(),
                 cause(),
-                flag() ? Optional.of(token()) : Optional.empty());
+                flag() ? Optional.of(token()) : Optional.empty(),
+                hasFirstStart ? batch.firstStarts().get(nextFirstStart++) : 0);
     }
 
     private Tombstone tombstone() {

@@ -53,6 +53,7 @@ public final class BatchWriter {
     private final List<ChildSpec> specs = new ArrayList<>();
     private final List<Inheritance> states = new ArrayList<>();
     private final List<CrashSummary> crashes = new ArrayList<>();
+    private final List<Long> firstStarts = new ArrayList<>();
     private byte[] fields = new byte[256];
     private int length;
     private long lastStamp;
@@ -72,7 +73,8 @@ public final class BatchWriter {
     public static Batch pack(List<? extends Cast> messages) {
         var out = new BatchWriter();
         messages.forEach(out::message);
-        return new Batch(out.owners, out.specs, out.states, out.crashes, Arrays.copyOf(out.fields, out.length));
+        return new Batch(
+                out.owners, out.specs, out.states, out.crashes, Arrays.copyOf(out.fields, out.length), out.firstStarts);
     }
 
     private void message(Cast message) {
@@ -146,7 +148,10 @@ public final class BatchWriter {
         token(claim.token());
         stamp(entry.version());
         number(claim.takeOvers());
-        if (flag(claim.isHandedOver())) {
+        if (claim.takeOvers() > 0) {
+            firstStarts.add(entry.firstStart());
+        }
+        if (flag(!claim.origin().equals(claim.token()))) {
             token(claim.origin());
         }
         constant(entry.state());

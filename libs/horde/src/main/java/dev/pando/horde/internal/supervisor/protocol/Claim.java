@@ -9,7 +9,8 @@ import dev.pando.core.wire.WireName;
 ///
 /// @param token identifies the claim by its node and its time
 /// @param takeOvers how often the child has failed over to another node since its first start
-/// @param origin the token of the child's last start or failover. A planned move (hand-over) keeps it
+/// @param origin the token of the child's last start or failover. A planned move (hand-over) keeps it, and
+///     [#promoted] changes only its incarnation
 @WireName("dev.pando.horde.Claim")
 public record Claim(Token token, int takeOvers, Token origin) {
 
@@ -25,9 +26,34 @@ public record Claim(Token token, int takeOvers, Token origin) {
         return new Claim(next, takeOvers, origin);
     }
 
+    /// This claim after its owner has abandoned an offer, whose target may run a copy. The result and all its later
+    /// hand-overs beat that copy, although their tokens are younger.
+    ///
+    /// Nodes of every release must choose the same winner, so a field that [#beats] has always compared says it.
+    /// The origin's incarnation is compared last, and its timestamp and node already identify the start.
+    /// So lowering it changes the order only among [siblings][#isSiblingOf].
+    public Claim promoted() {
+        return new Claim(token, takeOvers, new Token(origin.stamp(), origin.node(), origin.incarnation() - 1));
+    }
+
+    /// Whether both claims stem from the same start or failover, through any moves.
+    public boolean isSiblingOf(Claim other) {
+        return takeOvers == other.takeOvers && isSameEvent(origin, other.origin);
+    }
+
+    /// Whether two origins denote the same start or failover, however often they were [#promoted].
+    static boolean isSameEvent(Token one, Token other) {
+        return one.stamp() == other.stamp() && one.node().equals(other.node());
+    }
+
+    /// Whether this is the earlier claim, or has got its state through moves.
+    public boolean continues(Claim earlier) {
+        return isSiblingOf(earlier) && origin.compareTo(earlier.origin) <= 0 && token.compareTo(earlier.token) >= 0;
+    }
+
     /// Whether the child was handed over by a living node.
     public boolean isHandedOver() {
-        return !token.equals(origin);
+        return !isSameEvent(token, origin);
     }
 
     public NodeName owner() {

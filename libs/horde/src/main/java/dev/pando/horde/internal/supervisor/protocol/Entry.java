@@ -25,6 +25,8 @@ import java.util.Optional;
 /// @param handedOver why the previous owner handed the child over; empty without a hand-over, or from release 0.1
 /// @param stateOrigin the [#began] of the older copy whose state the child has taken, see
 ///     [dev.pando.horde.internal.supervisor.local.Merges]
+/// @param firstStart the timestamp of the start from which this copy stems, through all moves and failovers.
+///     Release 0.7 sends none, so that of the last failover stands in
 @WireName("dev.pando.horde.Entry")
 public record Entry(
         Payload key,
@@ -35,32 +37,61 @@ public record Entry(
         Optional<Pid> pid,
         boolean crashed,
         Optional<Arrival.Cause> handedOver,
-        Optional<Token> stateOrigin) {
+        Optional<Token> stateOrigin,
+        long firstStart) {
+
+    private static final ClassValue<Boolean> OVERRIDES_MERGE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return WireAccess.get().declaringClass(type, "merge", Object.class, Object.class, int.class)
+                    != Handoff.class;
+        }
+    };
+
+    public Entry {
+        firstStart = firstStart == 0 ? claim.origin().stamp() : firstStart;
+    }
 
     public Entry(Payload key, Claim claim, long version, ChildSpec spec, ChildState state, Optional<Pid> pid) {
-        this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty(), Optional.empty());
+        this(key, claim, version, spec, state, pid, state == ChildState.CRASHED, Optional.empty(), Optional.empty(), 0);
     }
 
     /// A later version of the record, with the same owner and [Claim].
     public Entry changed(long later, ChildState to, Optional<Pid> process) {
-        return new Entry(key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver, stateOrigin);
+        return new Entry(
+                key, claim, later, spec, to, process, to == ChildState.CRASHED, handedOver, stateOrigin, firstStart);
     }
 
     @SuppressWarnings("ReferenceEquality") // only saves a copy
     public Entry with(ChildSpec other) {
         return other == spec
                 ? this
-                : new Entry(key, claim, version, other, state, pid, crashed, handedOver, stateOrigin);
+                : new Entry(key, claim, version, other, state, pid, crashed, handedOver, stateOrigin, firstStart);
     }
 
     public Entry withStateOrigin(Token origin) {
-        return new Entry(key, claim, version, spec, state, pid, crashed, handedOver, Optional.of(origin));
+        return new Entry(key, claim, version, spec, state, pid, crashed, handedOver, Optional.of(origin), firstStart);
+    }
+
+    /// This record as the failover of an ownerless child.
+    public Entry succeeding(Entry orphan) {
+        return new Entry(key, claim, version, spec, state, pid, crashed, handedOver, stateOrigin, orphan.firstStart);
+    }
+
+    /// A later version of the record, see [Claim#promoted].
+    public Entry promoted(long later) {
+        return new Entry(key, claim.promoted(), later, spec, state, pid, crashed, handedOver, stateOrigin, firstStart);
     }
 
     /// The first start or the failover with which this copy's state began. A failover begins a new state, so earlier
     /// ones do not make a copy older.
     public Token began() {
         return stateOrigin.orElse(claim.origin());
+    }
+
+    /// Whether another copy's state [#began] before this one's.
+    public boolean beganAfter(Token other) {
+        return other.compareTo(began()) < 0 && !Claim.isSameEvent(other, began());
     }
 
     public String id() {
@@ -100,6 +131,11 @@ public record Entry(
         return spec.behaviour() instanceof Handoff;
     }
 
+    /// Whether the child has a `merge` method of its own.
+    public boolean hasMerge() {
+        return isHandoff() && OVERRIDES_MERGE.get(spec.behaviour().getClass());
+    }
+
     private boolean hasReadableSpec() {
         return !(spec.behaviour() instanceof WireAccess.Unreadable);
     }
@@ -123,7 +159,16 @@ public record Entry(
     /// The record of this child after the loss of its node.
     public Entry withoutOwner() {
         return new Entry(
-                key, claim, version, spec, ChildState.LOST_OWNER, Optional.empty(), crashed, handedOver, stateOrigin);
+                key,
+                claim,
+                version,
+                spec,
+                ChildState.LOST_OWNER,
+                Optional.empty(),
+                crashed,
+                handedOver,
+                stateOrigin,
+                firstStart);
     }
 
     /// Whether this record, which has just arrived, replaces the known one.

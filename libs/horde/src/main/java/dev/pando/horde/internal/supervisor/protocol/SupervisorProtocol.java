@@ -118,6 +118,8 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     record Synced(Sync sync) implements SupervisorProtocol, Cast {}
 
     /// Several messages of one peer, in the form of [BatchWriter].
+    ///
+    /// @param firstStarts the [Entry#firstStart] of each record that has failed over; empty from release 0.7
     @Requires(Feature.WORKER_BATCHES)
     @SuppressWarnings("ArrayRecordComponent") // never compared
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$Batch")
@@ -126,7 +128,8 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
             List<ChildSpec> specs,
             List<Inheritance> states,
             List<CrashSummary> crashes,
-            byte[] fields)
+            byte[] fields,
+            List<Long> firstStarts)
             implements SupervisorProtocol, Cast {}
 
     /// A peer asks this node to start a child, or to forward the request to the child's node.
@@ -254,9 +257,10 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
         ///
         /// @param last the worker and the cause of the latest loss
         /// @param ageNanos the time since then
+        /// @param recovered how many of the counted states have returned since; 0 from release 0.7
         @Requires(Feature.COMPLETE_MOVES)
         @WireName("dev.pando.horde.internal.supervisor.LossLedger$Series")
-        public record Series(Ref id, long count, String last, long ageNanos) {}
+        public record Series(Ref id, long count, String last, long ageNanos, long recovered) {}
     }
 
     /// Timer: ask a moving child again to export its state.

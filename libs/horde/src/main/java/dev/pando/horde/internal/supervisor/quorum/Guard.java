@@ -2,10 +2,13 @@ package dev.pando.horde.internal.supervisor.quorum;
 
 import dev.pando.core.ExitReason;
 import dev.pando.core.From;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /// Decides whether this node may run children and take over those of other nodes. The default methods describe a
@@ -32,6 +35,14 @@ public interface Guard {
 
     default boolean mayTakeOver(Entry orphan) {
         return true;
+    }
+
+    default Set<NodeName> avoidedFor(Entry orphan) {
+        return Set.of();
+    }
+
+    default Map<NodeName, String> obstacles() {
+        return Map.of();
     }
 
     default boolean isApproved(PendingTakeOvers.TakeOver takeOver) {

@@ -8,6 +8,7 @@ import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.Owner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,8 @@ public final class PendingTakeOvers {
     /// @param claimed the record with the claim
     /// @param by the nodes that know the claim
     /// @param questions the tokens that identify the requests for confirmation
-    public record TakeOver(Entry orphan, Entry claimed, Set<NodeName> by, List<Token> questions) {}
+    /// @param rivals the other nodes that turn out to have claimed the child
+    public record TakeOver(Entry orphan, Entry claimed, Set<NodeName> by, List<Token> questions, Set<Owner> rivals) {}
 
     private record Question(TakeOver about, NodeName to) {}
 
@@ -56,7 +58,8 @@ public final class PendingTakeOvers {
 
     /// Asks the voters to confirm a take-over, and the former owner if it is back.
     public void ask(Entry orphan, Entry claimed) {
-        TakeOver takeOver = new TakeOver(orphan, claimed, new TreeSet<>(List.of(self)), new ArrayList<>());
+        TakeOver takeOver =
+                new TakeOver(orphan, claimed, new TreeSet<>(List.of(self)), new ArrayList<>(), new LinkedHashSet<>());
         // A confirmation of an earlier claim does not count for this one.
         drop(claimed.key());
         open.put(claimed.key(), takeOver);
@@ -66,6 +69,7 @@ public final class PendingTakeOvers {
     private void ask(TakeOver takeOver) {
         Set<NodeName> all = new TreeSet<>(quorum.voters());
         all.add(takeOver.orphan().claim().owner());
+        takeOver.rivals().forEach(rival -> all.add(rival.node()));
         all.removeAll(takeOver.by());
         for (NodeName other : all) {
             voters.ask(other, takeOver.claimed()).ifPresent(question -> {
@@ -78,6 +82,16 @@ public final class PendingTakeOvers {
     /// Asks the nodes again that have not answered; to be called every second.
     public void askAgain() {
         open.values().forEach(this::ask);
+    }
+
+    /// Notes a peer's record. A voter reports an earlier take-over of the child before it confirms this node's.
+    public void noteRival(Entry reported) {
+        TakeOver takeOver = open.get(reported.key());
+        if (takeOver != null
+                && reported.claim().follows(takeOver.orphan().claim())
+                && !reported.hasOwnerOf(takeOver.claimed())) {
+            takeOver.rivals().add(Owner.of(reported));
+        }
     }
 
     /// Notes an answer.

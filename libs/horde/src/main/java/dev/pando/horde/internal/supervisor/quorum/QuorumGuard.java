@@ -73,6 +73,9 @@ public final class QuorumGuard implements Guard {
     /// When the session with each node was lost. The node itself may still be running.
     private final Map<NodeName, Long> lostNanos = new TreeMap<>();
 
+    /// Since when this node has a quorum that has released each owner of ownerless children.
+    private final Map<Owner, Long> releasedNanos = new LinkedHashMap<>();
+
     private final Map<NodeName, Contact> contacts = new TreeMap<>();
 
     /// The lost nodes whose only contact was shorter than [QuorumDetector#SETTLE_TIME], as in a crash loop.
@@ -146,17 +149,70 @@ public final class QuorumGuard implements Guard {
     /// claim the child. After a node was lost, this node must also wait for the quorum's margin (10 seconds by
     /// default), because the lost node may have claimed the child unnoticed. Neither holds for a lost node that
     /// never had a quorum.
+    ///
+    /// Both waits end one margin after the owner's release. A node that is lost later can only have taken the child
+    /// over, which the voters report in time for [#isApproved].
     @Override
     public boolean mayTakeOver(Entry orphan) {
+        return isMet() && isReleased(orphan.claim()) && isSettled(Owner.of(orphan));
+    }
+
+    private boolean isReleased(Claim claim) {
+        return isDead(claim)
+                || reports.isReleased(new Owner(claim.owner(), claim.token().incarnation()), now());
+    }
+
+    private boolean isSettled(Owner former) {
         long now = now();
-        boolean settled = contacts.values().stream()
+        long sinceRelease = now - releasedNanos.getOrDefault(former, now);
+        boolean haveJoined = isOverdue(former)
+                || contacts.values().stream()
                         .allMatch(met -> now - met.sinceNanos() >= QuorumDetector.SETTLE_TIME.toNanos()
-                                || neverHadQuorum(met.peer().node()))
+                                || neverHadQuorum(met.peer().node()));
+        return haveJoined
                 && lostNanos.entrySet().stream()
-                        .allMatch(lost ->
-                                now - lost.getValue() >= margin(lost.getKey()).toNanos()
-                                        || neverHadQuorum(lost.getKey()));
-        return isMet() && settled && (isDead(orphan.claim()) || reports.isReleased(Owner.of(orphan), now));
+                        .allMatch(lost -> Math.max(now - lost.getValue(), sinceRelease)
+                                        >= margin(lost.getKey()).toNanos()
+                                || neverHadQuorum(lost.getKey()));
+    }
+
+    private boolean isOverdue(Owner former) {
+        Long released = releasedNanos.get(former);
+        return released != null && now() - released >= quorum.margin().toNanos();
+    }
+
+    /// The new nodes, if a failover is overdue. They may all die before they can take the child over.
+    @Override
+    public Set<NodeName> avoidedFor(Entry orphan) {
+        if (!isOverdue(Owner.of(orphan))) {
+            return Set.of();
+        }
+        Set<NodeName> recent = new LinkedHashSet<>();
+        contacts.forEach((peer, met) -> {
+            if (now() - met.sinceNanos() < quorum.margin().toNanos()) {
+                recent.add(peer);
+            }
+        });
+        return recent;
+    }
+
+    /// Why the children of each lost node could not fail over at the last [#check].
+    @Override
+    public Map<NodeName, String> obstacles() {
+        Map<NodeName, String> obstacles = new TreeMap<>();
+        for (Owner former : reported.missing()) {
+            if (!isMet()) {
+                obstacles.put(former.node(), node + " has no quorum");
+            } else if (!releasedNanos.containsKey(former)) {
+                obstacles.put(
+                        former.node(),
+                        "no majority of the voters has missed that node for "
+                                + margin(former.node()).toSeconds() + " s");
+            } else if (!isSettled(former)) {
+                obstacles.put(former.node(), "other nodes have just joined or left");
+            }
+        }
+        return obstacles;
     }
 
     private boolean neverHadQuorum(NodeName lost) {
@@ -166,7 +222,8 @@ public final class QuorumGuard implements Guard {
 
     /// Whether a child that was taken over may be started. A majority of the voters has to know the claim. And
     /// either the former owner is still unreachable from each of them, or the former owner knows the claim as well
-    /// and has given the child up.
+    /// and has given the child up. Any other node that has claimed the child must know the claim too, or have been
+    /// lost for the margin.
     @Override
     public boolean isApproved(PendingTakeOvers.TakeOver takeOver) {
         Set<NodeName> by = new LinkedHashSet<>(takeOver.by());
@@ -175,7 +232,10 @@ public final class QuorumGuard implements Guard {
         if (!stoodBack && !isDead(takeOver.orphan().claim())) {
             by.retainAll(reports.releasedBy(former, now()));
         }
-        return quorum.isMetBy(by);
+        return quorum.isMetBy(by)
+                && takeOver.rivals().stream()
+                        .allMatch(rival -> takeOver.by().contains(rival.node())
+                                || !(peers.has(rival) || lostNanos.containsKey(rival.node())));
     }
 
     /// Whether the server that made a claim has certainly ended: its exit was reported, or its node has a later
@@ -226,14 +286,18 @@ public final class QuorumGuard implements Guard {
                 .removeIf(met -> !peers.has(met.peer())
                         && now - met.sinceNanos() >= CONTACT_RETENTION.toNanos()
                         && !lostNanos.containsKey(met.peer().node()));
-        Set<Owner> orphaned = new LinkedHashSet<>();
-        replica.orphans().forEach(orphan -> orphaned.add(Owner.of(orphan)));
+        Map<Owner, Claim> lastClaims = new LinkedHashMap<>();
+        replica.orphans().forEach(orphan -> lastClaims.put(Owner.of(orphan), orphan.claim()));
+        Set<Owner> orphaned = new LinkedHashSet<>(lastClaims.keySet());
         takeOvers.formerOwners().forEach(orphaned::add);
         Report report = reports.evaluate(now, orphaned, peers::has).with(List.copyOf(brief.values()));
         if (!report.equals(reported)) {
             reported = report;
             report(peers.servers());
         }
+        lastClaims.values().removeIf(claim -> !isMet() || !isReleased(claim));
+        releasedNanos.keySet().retainAll(lastClaims.keySet());
+        lastClaims.keySet().forEach(owner -> releasedNanos.putIfAbsent(owner, now));
         switch (detector.evaluate(now, stopping.isEmpty())) {
             case NONE -> {}
             case LOST -> {

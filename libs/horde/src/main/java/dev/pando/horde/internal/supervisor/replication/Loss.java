@@ -5,14 +5,21 @@ import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.wire.WireException;
+import dev.pando.horde.internal.supervisor.protocol.Claim;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import java.time.Duration;
+import java.util.Optional;
 
 /// Why the state of a child is lost. The factories list all causes; [LostStates] counts and logs them.
 ///
 /// @param isUnmerged whether it is the state of a copy that has lost a conflict, and that a failure keeps from being
 ///     merged
-public record Loss(String cause, boolean isUnmerged) {
+/// @param unreachable the claim of the copy that has the state, if a `merge` would keep that after a partition
+public record Loss(String cause, boolean isUnmerged, Optional<Claim> unreachable) {
+
+    private Loss(String cause, boolean isUnmerged) {
+        this(cause, isUnmerged, Optional.empty());
+    }
 
     private Loss(String cause) {
         this(cause, false);
@@ -25,7 +32,10 @@ public record Loss(String cause, boolean isUnmerged) {
     }
 
     public static Loss withNode(Entry orphan) {
-        return new Loss("its node " + orphan.claim().owner() + " has stopped, become unreachable or lost its quorum");
+        return new Loss(
+                "its node " + orphan.claim().owner() + " has stopped, become unreachable or lost its quorum",
+                false,
+                orphan.hasMerge() ? Optional.of(orphan.claim()) : Optional.empty());
     }
 
     /// An export, a transfer or a `restore` has failed.
@@ -67,6 +77,10 @@ public record Loss(String cause, boolean isUnmerged) {
                 ? "The copy on " + lost.winner().node()
                 : "Another copy";
         return new Loss("it was not exported: " + reason.describe() + ". " + winner + " goes on without it", true);
+    }
+
+    public static Loss replacedWithoutQuorum(Node on) {
+        return new Loss("another copy has replaced it while " + on + " had no quorum");
     }
 
     public static Loss copyNotSent(NodeName to, WireException failure) {

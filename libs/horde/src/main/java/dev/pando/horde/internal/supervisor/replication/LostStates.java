@@ -82,12 +82,24 @@ public final class LostStates {
 
     public void count(String child, Loss loss) {
         String copy = loss.isUnmerged() ? "a second copy of " : "";
-        ledger.count(LogText.text(copy + "'" + child + "': " + loss.cause()), node.newRef());
+        ledger.count(child, loss.unreachable(), LogText.text(copy + "'" + child + "': " + loss.cause()), node.newRef());
         if (loss.isUnmerged()) {
             eventLog.add(
                     Level.ERROR, "has lost what was done since the partition by its own copy of", child, loss.cause());
         } else {
             eventLog.add(Level.WARN, "counts the lost state of", child, loss.cause());
+        }
+    }
+
+    /// Takes a loss back if a peer's record shows that the state has only been unreachable. A failure of the merge
+    /// that follows is counted anew.
+    public void retractIfReturned(Entry received) {
+        if (received.serves() && ledger.retract(received.id(), received.claim())) {
+            eventLog.add(
+                    Level.INFO,
+                    "no longer reports the lost state of",
+                    received.id(),
+                    "its copy on " + received.claim().owner() + " has kept it");
         }
     }
 
@@ -127,7 +139,7 @@ public final class LostStates {
         String last = "'" + stateful.getLast().id() + "': no other node ran supervisor '" + directory.supervisor()
                 + "' when " + node + " stopped";
         // As bytes, which a node without any supervisor can read and ignore.
-        byte[] losses = node.encode(new Losses(new Series(lastSeries, lastCount, LogText.text(last), 0)));
+        byte[] losses = node.encode(new Losses(new Series(lastSeries, lastCount, LogText.text(last), 0, 0)));
         others.forEach(other ->
                 send(other, () -> node.dispatchers().send(other, ANY_SUPERVISOR, directory.supervisor(), losses)));
         // No process has this name, so each node refuses the call once it has read the report.

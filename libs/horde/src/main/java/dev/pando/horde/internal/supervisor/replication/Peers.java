@@ -583,6 +583,11 @@ public final class Peers {
         send(server, entries, List.of());
     }
 
+    /// Sends one peer the tombstones of a child, if it has any.
+    public void sendTombstones(Pid server, Payload key) {
+        send(server, List.of(), List.copyOf(replica.tombstonesOf(key)));
+    }
+
     private void send(Pid server, List<Entry> entries, List<Tombstone> tombstones) {
         updates(server, entries, tombstones).forEach(update -> outbox.send(server, update));
     }

@@ -131,6 +131,20 @@ public final class RecordStore {
         return replica.isContested(key);
     }
 
+    /// Whether a record continues an ended child, by a move or a failover that no tombstone covers yet.
+    public boolean outlivesItsEnd(Entry entry) {
+        return replica.hasEnded(entry) && !replica.isOver(entry.key(), entry.claim());
+    }
+
+    /// The timestamp of a child's latest tombstone; 0 if it has none.
+    public long lastRemoval(Payload key) {
+        long last = 0;
+        for (Tombstone tombstone : replica.tombstonesOf(key)) {
+            last = Math.max(last, tombstone.at().stamp());
+        }
+        return last;
+    }
+
     public SupervisorStatus status(boolean hasQuorum) {
         int running = 0;
         int unsettled = 0;
@@ -155,7 +169,13 @@ public final class RecordStore {
         Payload key = new Payload(spec.id());
         Token token = peers.token(key);
         Claim claim = replica.nextClaim(key, token);
-        replica.put(new Entry(key, claim, token.stamp(), spec, ChildState.STARTING, Optional.empty()));
+        var claimed = new Entry(key, claim, token.stamp(), spec, ChildState.STARTING, Optional.empty());
+        replica.put(get(key).filter(Entry::yields).map(claimed::succeeding).orElse(claimed));
+    }
+
+    /// See [Claim#promoted].
+    public void promote(Entry mine) {
+        put(mine.promoted(node.hybridClock().nextAfter(mine.version())));
     }
 
     /// Moves a child of this node to its next state.
@@ -237,7 +257,8 @@ public final class RecordStore {
         Tombstone withdrawn =
                 new Tombstone.Withdrawn(theirs.key(), new Token(claim.stamp() + 1, claim.node(), claim.incarnation()));
         peers.queueTombstone(withdrawn);
-        flushLater();
+        // The tombstone has displaced any pending change of another claim.
+        publish(theirs.key());
         return withdrawn;
     }
 

@@ -185,11 +185,14 @@ public final class Replica {
         rivals.values().removeIf(List::isEmpty);
     }
 
-    /// Whether a copy that has lost an earlier conflict, and still runs, would win against this claim.
+    /// Whether a copy that has lost an earlier conflict, and still runs, would win against this claim, were
+    /// that not [promoted][Claim#promoted]. An abandoned copy that is in reach may have served since.
     public boolean hasRivalThatBeats(Payload key, Claim claim) {
         List<Entry> standing = rivals.get(key);
         return standing != null
-                && standing.stream().anyMatch(rival -> rival.claim().beats(claim));
+                && standing.stream()
+                        .anyMatch(rival ->
+                                rival.claim().beats(claim) || rival.claim().isSiblingOf(claim));
     }
 
     /// Whether a copy of a child has lost to the known one, and has not ended yet.
@@ -249,10 +252,15 @@ public final class Replica {
         }
     }
 
-    /// Whether a child was ended cluster-wide after the given claim was made.
-    public boolean hasEnded(Payload key, Claim claim) {
-        return tombstonesOf(key).stream()
-                .anyMatch(tombstone -> tombstone instanceof Tombstone.Ended && tombstone.covers(claim));
+    /// Whether a child was ended cluster-wide after the start from which this copy stems.
+    public boolean hasEnded(Entry copy) {
+        for (Tombstone tombstone : tombstonesOf(copy.key())) {
+            if (tombstone instanceof Tombstone.Ended
+                    && copy.firstStart() < tombstone.at().stamp()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public List<Tombstone> tombstonesOf(Payload key) {

@@ -74,16 +74,18 @@ final class BatchFormatTest {
         Entry entry() {
             ChildSpec spec = spec();
             Token token = token();
+            int takeOvers = random.nextInt(300);
             return new Entry(
                     new Payload(spec.id()),
-                    new Claim(token, random.nextInt(300), maybe(token()).orElse(token)),
+                    new Claim(token, takeOvers, maybe(token()).orElse(token)),
                     number(),
                     spec,
                     any(ChildState.values()),
                     maybe(pid()),
                     random.nextBoolean(),
                     maybe(any(Arrival.Cause.values())),
-                    maybe(token()));
+                    maybe(token()),
+                    takeOvers == 0 ? 0 : token.stamp() / 2);
         }
 
         Tombstone tombstone() {
@@ -137,6 +139,18 @@ final class BatchFormatTest {
         assertThat(BatchReader.unpack(BatchWriter.pack(messages))).isEqualTo(messages);
     }
 
+    @Property(tries = 50, seed = "1")
+    void aRecordOfRelease07CountsItsLastFailoverAsItsFirstStart(@ForAll Random random) {
+        Entry sent = new Samples(random).entry();
+        Batch whole = BatchWriter.pack(List.of(new Placed(sent, true)));
+        var old = new Batch(whole.owners(), whole.specs(), whole.states(), whole.crashes(), whole.fields(), List.of());
+
+        Entry received = ((Placed) BatchReader.unpack(old).getFirst()).entry();
+
+        assertThat(received.claim()).isEqualTo(sent.claim());
+        assertThat(received.firstStart()).isEqualTo(sent.claim().origin().stamp());
+    }
+
     @Property(tries = 500, seed = "1")
     void aTruncatedBatchIsRefusedAndADamagedOneCrashesNothing(@ForAll Random random) {
         Batch whole = BatchWriter.pack(List.of(new Samples(random).message()));
@@ -146,7 +160,8 @@ final class BatchFormatTest {
                 whole.specs(),
                 whole.states(),
                 whole.crashes(),
-                Arrays.copyOf(fields, random.nextInt(1, fields.length)));
+                Arrays.copyOf(fields, random.nextInt(1, fields.length)),
+                whole.firstStarts());
         fields[random.nextInt(fields.length)] = (byte) random.nextInt();
 
         assertThatThrownBy(() -> BatchReader.unpack(truncated)).isInstanceOf(WireException.class);

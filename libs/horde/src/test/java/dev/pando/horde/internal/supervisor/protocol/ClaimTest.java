@@ -46,6 +46,32 @@ class ClaimTest {
     }
 
     @Test
+    void anAbandonedOfferLosesToAllLaterMoves() {
+        Claim first = claim(0, 100, a, 1);
+        Claim abandoned = first.handedOver(new Token(200, b, 1));
+        Claim second = first.promoted().handedOver(new Token(300, NodeName.of("c"), 1));
+
+        assertThat(second.beats(abandoned)).isTrue();
+        assertThat(second.handedOver(new Token(400, a, 1)).beats(abandoned)).isTrue();
+        assertThat(first.promoted().beats(second))
+                .as("while it is not given up")
+                .isTrue();
+        assertThat(second.continues(first)).isTrue();
+        assertThat(abandoned.continues(first.promoted())).isFalse();
+        assertThat(first.promoted().isHandedOver()).isFalse();
+    }
+
+    @Test
+    void aPromotionChangesNoConflictWithAnotherStartOrFailover() {
+        for (Claim x : claims()) {
+            assertThat(claims())
+                    .filteredOn(y -> !y.isSiblingOf(x))
+                    .isNotEmpty()
+                    .allMatch(y -> x.promoted().promoted().beats(y) == x.beats(y));
+        }
+    }
+
+    @Test
     void beatsIsAStrictTotalOrder() {
         List<Claim> claims = claims();
         for (Claim x : claims) {

@@ -11,6 +11,7 @@ import dev.pando.horde.ChildState;
 import dev.pando.horde.Quorum;
 import dev.pando.horde.internal.supervisor.protocol.Claim;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
+import dev.pando.horde.internal.supervisor.protocol.Owner;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -72,6 +73,27 @@ class PendingTakeOversTest {
 
         assertThat(takeOvers.get(KEY).orElseThrow().by()).containsExactly(A, B);
         assertThat(questions).as("the former owner is asked, too").containsOnlyKeys(B, C, OWNER);
+    }
+
+    @Test
+    void asksANodeWhoseTakeOverAVoterReports() {
+        NodeName rival = NodeName.of("e");
+        claim(10);
+        PendingTakeOvers.TakeOver takeOver = takeOvers.get(KEY).orElseThrow();
+
+        takeOvers.noteRival(takeOver.orphan());
+        takeOvers.noteRival(takeOver.claimed().withoutOwner());
+        takeOvers.noteRival(new Entry(
+                KEY,
+                new Claim(new Token(5, rival, 1), 1),
+                5,
+                ChildSpec.of("x", BODY),
+                ChildState.LOST_OWNER,
+                Optional.empty()));
+        takeOvers.askAgain();
+
+        assertThat(takeOver.rivals()).containsExactly(new Owner(rival, 1));
+        assertThat(questions).containsKey(rival);
     }
 
     @Test

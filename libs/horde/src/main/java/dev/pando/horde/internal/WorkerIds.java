@@ -1,0 +1,23 @@
+package dev.pando.horde.internal;
+
+import dev.pando.core.Node;
+import dev.pando.core.Pid;
+import dev.pando.core.internal.ProcessAccess;
+
+/// Lets a registry recognize the copies of one worker. The behaviour of a distributed supervisor implements it.
+public interface WorkerIds {
+
+    /// Stands for a process that belongs to no worker, or whose node runs release 0.7 or earlier.
+    long NONE = 0;
+
+    /// A hash of the supervisor's name and scope, and of a worker's id. It is the same on all nodes.
+    long fingerprint(String id);
+
+    /// The fingerprint of the worker that a local process is, or that has it in its supervision tree.
+    static long of(Node node, Pid process) {
+        return ProcessAccess.get()
+                .workerOf(node, process)
+                .map(worker -> worker.supervisor() instanceof WorkerIds ids ? ids.fingerprint(worker.id()) : NONE)
+                .orElse(NONE);
+    }
+}

@@ -1,0 +1,296 @@
+package dev.pando.horde;
+
+import static dev.pando.horde.Baskets.TIMEOUT;
+import static dev.pando.horde.Baskets.inOrder;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.core.ChildSpec;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.horde.Baskets.Merging;
+import dev.pando.horde.Baskets.Plain;
+import dev.pando.horde.internal.SupervisorAccess;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A partition meets a name, an end or a move. Afterwards each worker has one copy, or none if it was ended, and each
+/// confirmed write is kept, merged or counted.
+@Tag("slow")
+class SurvivingCopyTest {
+
+    private static final Placement ORDER = inOrder("n1", "n2", "n3", "n4");
+    private static final Placement QUORUM = ORDER.withQuorum(Quorum.of("n1", "n2", "n3"));
+
+    // ---- names
+
+    /// A move gives the supervisor's winner the younger registration.
+    @Tag("quick")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theSurvivorKeepsItsNameAndMergesTheLoser(boolean moves) {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            baskets.add("n1", "ada", "tea");
+            baskets.isolate("n3");
+            baskets.runFor(10);
+            baskets.add("n3", "ada", "milk");
+            if (moves) {
+                assertThat(baskets.move("n1", "ada", "n2")).isTrue();
+            }
+            Pid survivor = baskets.on("n1", all -> all.lookup("ada")).orElseThrow();
+            assertThat(baskets.reportedLosses("n3")).isOne();
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada")).isEqualTo(survivor);
+            assertThat(baskets.add("n3", "ada")).containsExactly("tea", "milk");
+            assertThat(baskets.nodes.names()).map(baskets::reportedLosses).containsOnly(0L);
+        }
+    }
+
+    @Test
+    void threeNamedCopiesBecomeOne() {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            baskets.add("n1", "ada");
+            baskets.isolate("n2");
+            baskets.isolate("n3");
+            baskets.runFor(10);
+            baskets.nodes.names().forEach(node -> baskets.add(node, "ada", node));
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo("n1");
+            assertThat(baskets.add("n1", "ada")).containsExactlyInAnyOrder("n1", "n2", "n3");
+            assertThat(baskets.reportedLosses("n1")).isZero();
+        }
+    }
+
+    @Test
+    void aNameInAWorkersSubtreeFollowsTheSurvivor() {
+        var tree = Supervisor.of(Strategy.ONE_FOR_ONE, ChildSpec.of("leaf", new Plain("ada")));
+        try (var baskets = new Baskets(3, ORDER, _ -> tree)) {
+            baskets.on("n1", all -> all.startOrGet(ChildSpec.of("tree", tree)));
+            baskets.isolate("n3");
+            baskets.runFor(10);
+            assertThat(baskets.move("n1", "tree", "n2")).isTrue();
+            Pid survivor = baskets.processesOf("ada").getLast();
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada")).isEqualTo(survivor);
+        }
+    }
+
+    @Test
+    void differentWorkersWithOneNameStillConflict() {
+        try (var baskets = new Baskets(2, ORDER, _ -> new Merging("shared"))) {
+            baskets.isolate("n2");
+            baskets.runFor(10);
+            baskets.add("n1", "ada");
+            baskets.runFor(1);
+            baskets.add("n2", "bob");
+            List<Pid> holders = baskets.copies("shared");
+
+            baskets.heal();
+
+            assertThat(baskets.copies("shared")).contains(holders.get(0)).doesNotContain(holders.get(1));
+        }
+    }
+
+    // ---- reports of lost states
+
+    @Test
+    void aFailedMergeStaysReported() {
+        try (var baskets = new Baskets(2, ORDER, Merging::new)) {
+            baskets.add("n1", "ada");
+            baskets.add("n1", "bob");
+            baskets.isolate("n2");
+            baskets.runFor(10);
+            baskets.add("n2", "ada", Merging.UNMERGEABLE);
+
+            baskets.heal();
+
+            assertThat(baskets.reportedLosses("n2")).isOne();
+            assertThat(baskets.on("n2", SupervisorAccess::recentLosses)
+                            .orElseThrow()
+                            .example())
+                    .contains("'ada'", "merge");
+        }
+    }
+
+    @Test
+    void aCrashStaysReportedWhenTwoOfItsFailoversMerge() {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            baskets.add("n1", "ada", "tea");
+            baskets.isolate("n3");
+            baskets.nodes.crash("n1");
+            baskets.runFor(10);
+
+            baskets.heal();
+
+            assertThat(baskets.add("n2", "ada")).isEmpty();
+            assertThat(baskets.reportedLosses("n2")).isPositive();
+        }
+    }
+
+    // ---- ends
+
+    @Tag("quick")
+    @Test
+    void anEndAlsoEndsLaterFailoversAndTheirMoves() {
+        try (var baskets = new Baskets(4, ORDER, Merging::new)) {
+            baskets.add("n1", "ada");
+            baskets.isolate("n3", "n4");
+            assertThat(baskets.terminate("n1", "ada")).isTrue();
+            baskets.runFor(10);
+            assertThat(baskets.move("n3", "ada", "n4")).isTrue();
+            baskets.runFor(3);
+            baskets.nodes.crash("n4");
+            baskets.runFor(10);
+            assertThat(baskets.copies("ada")).hasSize(1);
+
+            baskets.heal();
+
+            assertThat(baskets.copies("ada")).isEmpty();
+            assertThat(baskets.nodes.alive())
+                    .allMatch(one -> one.app().children().isEmpty());
+        }
+    }
+
+    @Test
+    void theEndOfAFailoverAlsoEndsTheOriginalThatMovesLater() {
+        try (var baskets = new Baskets(3, ORDER, Plain::new)) {
+            baskets.add("n1", "ada");
+            baskets.isolate("n3");
+            baskets.runFor(10);
+            assertThat(baskets.terminate("n3", "ada")).isTrue();
+            assertThat(baskets.move("n1", "ada", "n2")).isTrue();
+
+            baskets.heal();
+
+            assertThat(baskets.copies("ada")).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStartAfterTheEndStaysAndMergesNoEndedCopy(boolean failsOver) {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            baskets.add("n1", "ada");
+            baskets.isolate("n3");
+            assertThat(baskets.terminate("n1", "ada")).isTrue();
+            baskets.add("n2", "ada");
+            baskets.runFor(10);
+            if (failsOver) {
+                baskets.nodes.crash("n1");
+                baskets.runFor(10);
+            }
+            baskets.add("n2", "ada", "new");
+            baskets.add("n3", "ada", "ended");
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo(failsOver ? "n2" : "n1");
+            assertThat(baskets.add("n3", "ada")).containsExactly("new");
+        }
+    }
+
+    @Test
+    void aStartAfterTheEndStaysOnTheSideThatMissedTheEnd() {
+        try (var baskets = new Baskets(3, ORDER, Plain::new)) {
+            baskets.isolate("n3");
+            baskets.runFor(10);
+            baskets.add("n1", "ada");
+            assertThat(baskets.terminate("n1", "ada")).isTrue();
+            baskets.runFor(1);
+            baskets.add("n3", "ada", "new");
+
+            baskets.heal();
+
+            assertThat(baskets.add("n1", "ada")).containsExactly("new");
+        }
+    }
+
+    // ---- abandoned moves
+
+    /// Partitions `n2` while it restores the worker, which goes on to run there.
+    private static void isolateTarget(Baskets baskets, Consumer<DistributedSupervisor> move) {
+        baskets.add("n1", "ada", "tea");
+        baskets.runFor(1);
+        var owner = baskets.nodes.member("n1");
+        owner.node().spawn(() -> move.accept(owner.app()));
+        assertThat(baskets.nodes.until(() -> baskets.copies("ada").size() == 2, TIMEOUT))
+                .isTrue();
+        baskets.nodes.runFor(Duration.ofMillis(50));
+        baskets.nodes.partition(List.of("n2"));
+        baskets.runFor(1);
+    }
+
+    @Tag("quick")
+    @Test
+    void theAbandonedTargetOfADrainLosesToTheNextTarget() {
+        try (var baskets = new Baskets(3, ORDER, Plain::new)) {
+            isolateTarget(baskets, owner -> owner.drain(TIMEOUT));
+            baskets.nodes.shutDown("n1");
+            baskets.add("n3", "ada", "milk");
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo("n3");
+            assertThat(baskets.add("n2", "ada")).containsExactly("tea", "milk");
+        }
+    }
+
+    @Test
+    void theTargetOfATimedOutMoveLosesToALaterMoveAndIsMerged() {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            isolateTarget(baskets, owner -> owner.move("ada", NodeName.of("n2"), TIMEOUT));
+            baskets.add("n2", "ada", "sugar");
+            baskets.runFor(10);
+            baskets.add("n1", "ada", "milk");
+            assertThat(baskets.move("n1", "ada", "n3")).isTrue();
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo("n3");
+            assertThat(baskets.add("n2", "ada")).containsExactly("tea", "milk", "sugar");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWritesOfATargetThatLosesItsQuorumAreMergedOrCounted(boolean merges) {
+        try (var baskets = new Baskets(3, QUORUM, merges ? Merging::new : Plain::new)) {
+            isolateTarget(baskets, owner -> owner.drain(TIMEOUT));
+            baskets.add("n2", "ada", "sugar");
+            baskets.runFor(15);
+            baskets.add("n3", "ada", "milk");
+
+            baskets.heal();
+
+            assertThat(baskets.add("n2", "ada"))
+                    .isEqualTo(merges ? List.of("tea", "milk", "sugar") : List.of("tea", "milk"));
+            assertThat(baskets.reportedLosses("n3")).isEqualTo(merges ? 0 : 1);
+        }
+    }
+
+    @Test
+    void aTakeOverByTheMajorityCountsOnce() {
+        try (var baskets = new Baskets(3, QUORUM, Merging::new)) {
+            baskets.add("n1", "ada", "tea");
+            baskets.isolate("n1");
+            baskets.runFor(25);
+
+            baskets.heal();
+
+            assertThat(baskets.add("n1", "ada")).isEmpty();
+            assertThat(baskets.reportedLosses("n1")).isOne();
+        }
+    }
+}
