@@ -31,6 +31,8 @@ final class Baskets implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    static final String SLOW_EXPORT = "slow export";
+
     /// Answers with all items.
     record Add(List<String> items) implements Call<Items> {}
 
@@ -55,14 +57,14 @@ final class Baskets implements AutoCloseable {
 
         @Override
         default Items export(Items items) {
-            Self.sleep(Duration.ofMillis(20));
+            Self.sleep(Duration.ofMillis(items.all().contains(SLOW_EXPORT) ? 1_500 : 20));
             return items;
         }
 
         @Override
         default Items restore(Items items, int version) {
             init();
-            Self.sleep(Self.resource(Baskets.class).restoreTime);
+            Self.sleep(Duration.ofMillis(100));
             return items;
         }
 
@@ -89,7 +91,7 @@ final class Baskets implements AutoCloseable {
     }
 
     final SimulatedNodes<DistributedSupervisor> nodes;
-    Duration restoreTime = Duration.ofMillis(100);
+
     private final Map<String, List<Pid>> processes = new TreeMap<>();
 
     Baskets(int count, Placement placement, Function<String, Behaviour> kind) {

@@ -54,6 +54,27 @@ class SurvivingCopyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n2", "n3"})
+    void theSurvivorKeepsItsNameIfItMovesWhileTheLoserStillHoldsIt(String target) {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            baskets.add("n1", "ada", "tea");
+            baskets.isolate("n3");
+            baskets.runFor(10);
+            baskets.add("n3", "ada", Baskets.SLOW_EXPORT);
+
+            baskets.nodes.heal();
+            assertThat(baskets.nodes.until(baskets.nodes::isWhole, TIMEOUT)).isTrue();
+            baskets.nodes.runFor(Duration.ofMillis(100));
+            assertThat(baskets.copies("ada")).hasSize(2);
+            assertThat(baskets.move("n1", "ada", target)).isTrue();
+            baskets.runFor(10);
+
+            assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo(target);
+            assertThat(baskets.add("n1", "ada")).containsExactly("tea", Baskets.SLOW_EXPORT);
+        }
+    }
+
     @Test
     void threeNamedCopiesBecomeOne() {
         try (var baskets = new Baskets(3, ORDER, Merging::new)) {

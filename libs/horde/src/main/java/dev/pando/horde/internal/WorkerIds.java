@@ -13,6 +13,22 @@ public interface WorkerIds {
     /// A hash of the supervisor's name and scope, and of a worker's id. It is the same on all nodes.
     long fingerprint(String id);
 
+    /// Notes that a process belongs to another copy of a worker. Thread-safe.
+    void addCopy(String id, Pid process);
+
+    /// Notifies the supervisor of a local process if the name that it wants is held by a copy on another node.
+    ///
+    /// @param held the holder's fingerprint
+    static void reportIfCopy(Node node, Pid claimant, Pid holder, long held) {
+        ProcessAccess.get().workerOf(node, claimant).ifPresent(worker -> {
+            if (!node.isHere(holder)
+                    && worker.supervisor() instanceof WorkerIds ids
+                    && ids.fingerprint(worker.id()) == held) {
+                ids.addCopy(worker.id(), holder);
+            }
+        });
+    }
+
     /// The fingerprint of the worker that a local process is, or that has it in its supervision tree.
     static long of(Node node, Pid process) {
         return ProcessAccess.get()

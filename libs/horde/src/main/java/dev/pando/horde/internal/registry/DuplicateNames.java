@@ -57,7 +57,7 @@ public final class DuplicateNames extends ReplicatedNames {
     }
 
     @Override
-    Optional<Pid> holder(Object key) {
+    Optional<Grant> holder(Object key) {
         return Optional.empty();
     }
 

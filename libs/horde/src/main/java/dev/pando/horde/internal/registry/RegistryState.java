@@ -206,13 +206,14 @@ final class RegistryState implements NameTable.Outcome {
     private Claimed decide(RegistryProtocol.Claim claim) {
         Object key = claim.key().value();
         Pid pid = claim.pid();
-        Optional<Pid> holder = names.holder(key);
+        Optional<Grant> holder = names.holder(key);
         if (holder.isEmpty() && table.removeEnded(key)) {
             scheduleFlush();
             holder = names.holder(key);
         }
         if (holder.isPresent()) {
-            return new Claimed.Taken(holder.get());
+            WorkerIds.reportIfCopy(node, pid, holder.get().pid, holder.get().worker);
+            return new Claimed.Taken(holder.get().pid);
         }
         if (!node.isAlive(pid)) {
             return refused(pid);

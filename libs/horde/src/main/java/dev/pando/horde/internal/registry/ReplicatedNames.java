@@ -68,8 +68,8 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
 
     abstract NameIndex index();
 
-    /// The only process that can hold a key, if the keys are unique.
-    abstract Optional<Pid> holder(Object key);
+    /// The only registration that a key can have, if the keys are unique.
+    abstract Optional<Grant> holder(Object key);
 
     /// The key under which a process records one of its registrations, see [Node#held].
     abstract Object held(Object key, Token token);

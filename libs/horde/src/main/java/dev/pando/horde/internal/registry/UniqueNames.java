@@ -82,8 +82,8 @@ public final class UniqueNames extends ReplicatedNames {
     }
 
     @Override
-    Optional<Pid> holder(Object key) {
-        return lookup(key);
+    Optional<Grant> holder(Object key) {
+        return Optional.ofNullable(index.holder(key));
     }
 
     @Override

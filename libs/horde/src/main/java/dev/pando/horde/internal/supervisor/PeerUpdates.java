@@ -244,6 +244,7 @@ final class PeerUpdates {
         if (!adoptions.isOpen(mine.key())) {
             suspendedStates.surrender(mine, winner);
         }
+        process.ifPresent(pid -> names.addPredecessor(mine.id(), pid));
         children.forgetLoser(mine);
         records.giveUp(mine);
         process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));

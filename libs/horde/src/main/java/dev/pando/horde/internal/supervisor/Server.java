@@ -47,6 +47,11 @@ public record Server(
     }
 
     @Override
+    public void addCopy(String id, Pid process) {
+        names.addPredecessor(id, process);
+    }
+
+    @Override
     public Registration taken(Pid child, Via wanted, Pid holder, Supplier<Registration> claim) {
         return names.taken(child, wanted, holder, claim);
     }

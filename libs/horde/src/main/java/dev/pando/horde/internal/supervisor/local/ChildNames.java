@@ -57,7 +57,7 @@ public final class ChildNames {
     // ---- the server
 
     /// Notes a process of the child that is about to end.
-    void addPredecessor(String id, Pid pid) {
+    public void addPredecessor(String id, Pid pid) {
         copies.put(new Copy(id, pid), expiry());
     }
 
