@@ -212,6 +212,10 @@ final class Kernel {
         return first;
     }
 
+    boolean hasThreads(Machine machine) {
+        return fibers.values().stream().anyMatch(fiber -> fiber.machine.equals(machine));
+    }
+
     /// Ends the kernel's thread. Threads that have not ended are named; a run that was lost has none.
     ///
     /// @throws SimulationFailure when some have not

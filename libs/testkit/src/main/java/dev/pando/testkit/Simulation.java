@@ -516,6 +516,8 @@ public final class Simulation implements AutoCloseable {
                 node.processes().forEach(process -> node.exit(process.pid(), ExitReason.killed()));
             }
         });
+        List<Machine> crashed =
+                nodes.values().stream().filter(Machine::isCrashed).toList();
         machines.values().forEach(Machine::resume);
         abandoned.forEach(Machine::resume);
         for (Map.Entry<Node, Machine> each : List.copyOf(nodes.entrySet())) {
@@ -529,6 +531,8 @@ public final class Simulation implements AutoCloseable {
                             }));
             until(closed::isThere, CLOSE);
         }
+        // A node that has crashed in its own close has yet to finish that one.
+        until(() -> crashed.stream().noneMatch(kernel::hasThreads), CLOSE);
         runFor(Duration.ZERO);
         kernel.close();
     }
