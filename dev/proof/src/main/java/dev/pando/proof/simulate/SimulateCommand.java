@@ -23,6 +23,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -58,10 +59,16 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
     @Option(names = "--first", paramLabel = "S", description = "The first seed. Default: 1.")
     long first = 1;
 
-    @Option(names = "--nodes", paramLabel = "N", description = "How many nodes, 2 to 50. Default: 5.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "How many nodes, 2 to 50. Default: 5. The suite workers draws 2 to 5.")
     int nodes = 5;
 
-    @Option(names = "--faults", paramLabel = "N", description = "How many faults in a run. Default: 5.")
+    @Option(
+            names = "--faults",
+            paramLabel = "N",
+            description = "How many faults in a run. Default: 5. The suite workers has at most one.")
     int faults = 5;
 
     @Option(names = "--seconds", paramLabel = "S", description = "How long faults go on, in virtual time. Default: 10.")
@@ -93,6 +100,9 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
     @Option(names = "--json", description = "Prints the report as JSON.")
     boolean json;
 
+    @Mixin
+    final WorkerSuite workers = new WorkerSuite();
+
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandSpec spec;
@@ -107,7 +117,8 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
             // fails.
             log.setLevel(Level.OFF);
         }
-        try {
+        try (workers) {
+            workers.open();
             return simulate();
         } finally {
             log.setLevel(before);
@@ -125,7 +136,12 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
         long begun = System.nanoTime();
         OptionalLong end =
                 minutes == null ? OptionalLong.empty() : OptionalLong.of(begun + TimeUnit.MINUTES.toNanos(minutes));
-        SimulationRuns runs = new SimulationRuns(suites(), trials, firstSeed(), count(), end);
+        SimulationRuns runs = new SimulationRuns(
+                suites(),
+                (suite, simulation) -> suite.run(trials.apply(simulation), this::runWorkers),
+                firstSeed(),
+                count(),
+                end);
         Optional<SimulationRuns.Failed> failed = runs.run();
         double took = (System.nanoTime() - begun) / NANOS;
         double passed = runs.virtualNanos() / NANOS;
@@ -140,12 +156,26 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
                 passed,
                 passed / took,
                 runs.footprints(),
-                failed.map(this::failure));
+                failed.map(this::failure).or(workers::failure));
         print(report);
-        return failed.isPresent() || report.runs() == 0 ? 1 : 0;
+        return report.failure().isPresent() || report.runs() == 0 ? 1 : 0;
+    }
+
+    private void runWorkers(Trial trial) {
+        PrintWriter err = spec.commandLine().getErr();
+        workers.run(trial, Optional.of(err).filter(_ -> verbose), err);
     }
 
     private void check() {
+        if (workers.hasOptions() && !suites().equals(List.of(SimulationSuite.WORKERS))) {
+            throw new UsageException("--baseline, --jars and --plan belong to --suite workers; run only that one");
+        }
+        workers.plan().ifPresent(plan -> {
+            if (seed != null || seeds != null || minutes != null) {
+                throw new UsageException("--plan has its own seed; leave --seed, --seeds and --minutes out");
+            }
+            seed = plan.seed();
+        });
         between("--nodes", nodes, NODES_MIN, NODES_MAX);
         between("--faults", faults, 0, Integer.MAX_VALUE);
         between("--seconds", seconds, 1, Integer.MAX_VALUE);
@@ -203,6 +233,9 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
         if (!only.isEmpty()) {
             return only;
         }
+        if (workers.hasOptions()) {
+            return List.of(SimulationSuite.WORKERS);
+        }
         return bug == null ? Arrays.asList(SimulationSuite.values()) : List.of(bug.suite());
     }
 
@@ -242,6 +275,7 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
                     report.virtualPerReal());
             report.footprints().stream().limit(1).forEach(out::println);
             report.footprints().stream().skip(1).reduce((_, last) -> last).ifPresent(out::println);
+            workers.knownFaults().forEach(out::println);
             report.failure()
                     .ifPresentOrElse(
                             failure -> {
@@ -249,7 +283,12 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
                                 out.println(failure.what());
                                 out.println("run it again: " + failure.replay());
                             },
-                            () -> out.println(report.runs() > 0 ? "all promises held" : "nothing was run"));
+                            () -> out.println(
+                                    report.runs() > 0
+                                            ? (workers.knownFaults().isEmpty()
+                                                    ? "all promises held"
+                                                    : "no new fault was found")
+                                            : "nothing was run"));
         }
         out.flush();
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
+import java.util.function.BiConsumer;
 
 /// Runs suites with seed after seed, on all processors, until there are enough or one has failed.
 final class SimulationRuns {
@@ -21,7 +21,7 @@ final class SimulationRuns {
     private static final int BATCH = 1_000;
 
     private final List<SimulationSuite> suites;
-    private final Function<Simulation, Trial> trials;
+    private final BiConsumer<SimulationSuite, Simulation> runner;
     private final long firstSeed;
     private final long lastSeed;
     private final OptionalLong endNanos;
@@ -41,7 +41,7 @@ final class SimulationRuns {
     /// @param endNanos when to stop, seeds or no seeds
     SimulationRuns(
             List<SimulationSuite> suites,
-            Function<Simulation, Trial> trials,
+            BiConsumer<SimulationSuite, Simulation> runner,
             long firstSeed,
             long seeds,
             OptionalLong endNanos) {
@@ -49,7 +49,7 @@ final class SimulationRuns {
             throw new IllegalArgumentException("seed " + firstSeed + " and " + seeds + ": above " + SEEDS_MAX);
         }
         this.suites = List.copyOf(suites);
-        this.trials = trials;
+        this.runner = runner;
         this.firstSeed = firstSeed;
         this.lastSeed = firstSeed + seeds - 1;
         this.endNanos = endNanos;
@@ -124,7 +124,7 @@ final class SimulationRuns {
     private Optional<Failed> run(SimulationSuite suite, long seed, boolean traced) {
         Simulation simulation = traced ? Simulation.traced(seed) : Simulation.of(seed);
         try {
-            suite.run(trials.apply(simulation));
+            runner.accept(suite, simulation);
             return Optional.empty();
         } catch (SimulationFailure e) {
             return Optional.of(new Failed(suite, seed, String.valueOf(e.getMessage())));

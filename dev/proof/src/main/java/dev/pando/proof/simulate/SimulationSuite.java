@@ -1,5 +1,7 @@
 package dev.pando.proof.simulate;
 
+import java.util.function.Consumer;
+
 /// A protocol of the library under simulated faults, and what is wanted of it.
 enum SimulationSuite {
     /// Sessions between nodes: messages arrive in order, without gaps and only in their own session. Each end is
@@ -24,8 +26,8 @@ enum SimulationSuite {
     /// Workers that end when they have nothing to do, under faults: each request is answered, none is handled again
     /// because the worker that had handled it has ended, and all nodes forget the workers.
     PASSIVATION,
-    /// Generated servers with `Handoff` through restarts, scaling, drains and pauses: no state is lost, no message is
-    /// handled twice, and no worker stays down. Even seeds generate whole applications, and restart their nodes.
+    /// Generated applications through deploys and faults: no effect runs twice, no confirmed write is lost, and no
+    /// call fails, unless the manual says so. See [WorkerSuite].
     WORKERS,
     /// Servers whose state survives a crash, while nodes, network and store fail: each request that was answered is
     /// in the state, and none is there twice.
@@ -121,8 +123,9 @@ enum SimulationSuite {
 
     /// Runs it once.
     ///
+    /// @param workers runs [#WORKERS], whose runs share their findings
     /// @throws dev.pando.testkit.SimulationFailure when something is not as wanted
-    void run(Trial trial) {
+    void run(Trial trial, Consumer<Trial> workers) {
         switch (this) {
             case SESSIONS -> new SimulatedSessions((cluster, _) -> new SimulatedSessions.Own(cluster), true).run(trial);
             case CHILDREN -> new SimulatedChildren().run(trial);
@@ -132,13 +135,7 @@ enum SimulationSuite {
             case GROUPS -> new SimulatedGroups().run(trial);
             case ROUTER -> new SimulatedRouter().run(trial);
             case PASSIVATION -> new SimulatedPassivation().run(trial);
-            case WORKERS -> {
-                if (trial.simulation().seed() % 2 == 0) {
-                    new SimulatedApplications(trial).run();
-                } else {
-                    new SimulatedWorkers(trial).run();
-                }
-            }
+            case WORKERS -> workers.accept(trial);
             case DURABLE -> new SimulatedDurable().run(trial);
             case CROSSING -> new SimulatedCrossing().run(trial);
             case SINGLETON -> new SimulatedSingletons(trial).run();

@@ -1,5 +1,7 @@
 package dev.pando.proof.simulate;
 
+import static org.assertj.core.api.Assertions.fail;
+
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
@@ -33,19 +35,19 @@ final class LimitCrossings {
     private final TestCluster.Member<Services> leaving;
     private final TestCluster.Member<Services> staying;
     private final RandomGenerator random;
-    private final WorkerJournal journal;
+    private long lostStates;
     /// They run on the node that stays, after the shutdown.
     private final List<Runnable> checks = new ArrayList<>();
 
-    LimitCrossings(SimulatedNodes<Services> nodes, String leaving, String staying, WorkerJournal journal) {
+    LimitCrossings(SimulatedNodes<Services> nodes, String leaving, String staying) {
         this.nodes = nodes;
         this.leaving = nodes.member(leaving);
         this.staying = nodes.member(staying);
         this.random = nodes.simulation().random("limits");
-        this.journal = journal;
     }
 
-    void run(Duration drain, Runnable shutDown) {
+    /// @return how many probes have rightly lost their states
+    long run(Duration drain) {
         nodes.run(leaving.node(), () -> {
             burst();
             keptReplies();
@@ -59,8 +61,9 @@ final class LimitCrossings {
             longMailbox();
             longHandler(drain);
         });
-        shutDown.run();
+        nodes.shutDown(leaving.name());
         nodes.run(staying.node(), () -> checks.forEach(Runnable::run));
+        return lostStates;
     }
 
     private double factor() {
@@ -114,7 +117,7 @@ final class LimitCrossings {
         expect(id, 1, false);
         checks.add(() -> {
             if (factor < SAFE_SHARE && reply.state() != Future.State.SUCCESS) {
-                journal.fault(id + " has not sent a reply that takes " + times(limit, factor) + ": " + reply);
+                fail(id + " has not sent a reply that takes " + times(limit, factor) + ": " + reply);
             }
         });
     }
@@ -137,8 +140,10 @@ final class LimitCrossings {
     private void expect(String id, int count, boolean mayLoseState) {
         checks.add(() -> {
             int found = router().call(id, new LimitProbe.Count(), TIMEOUT);
-            if (found != count && !(mayLoseState && found == 0)) {
-                journal.fault(id + " has counted " + found + " of " + count + " messages");
+            if (mayLoseState && found == 0) {
+                lostStates++;
+            } else if (found != count) {
+                fail(id + " has counted " + found + " of " + count + " messages");
             }
         });
     }
@@ -148,7 +153,7 @@ final class LimitCrossings {
         DistributedSupervisor workers = Self.resource(Services.class).workers();
         workers.startOrGet(spec(id), TIMEOUT);
         if (!workers.move(id, leaving.node().name(), TIMEOUT)) {
-            journal.fault(id + " does not move to " + leaving.name());
+            fail(id + " does not move to " + leaving.name());
         }
         return workers.startOrGet(spec(id), TIMEOUT).pid();
     }

@@ -12,7 +12,6 @@ import dev.pando.core.ProcessBody;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
-import dev.pando.proof.simulate.OrdinaryWorker.Services;
 import java.time.Duration;
 
 /// A worker that counts its messages, whose times and sizes [LimitCrossings] draws.
@@ -43,7 +42,6 @@ record LimitProbe(String id)
 
     @Override
     public State init() {
-        Self.resource(Services.class).observer().initialized(id);
         return restore(new State(0, ""), 1);
     }
 

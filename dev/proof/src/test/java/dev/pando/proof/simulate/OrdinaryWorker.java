@@ -1,5 +1,7 @@
 package dev.pando.proof.simulate;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.Groups;
 import dev.pando.cluster.topics.Topic;
@@ -28,13 +30,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /// A server as applications write them, with any combination of traits. Its state is the set of the events that it
 /// has handled.
 ///
-/// @param neighbour a worker that never crashes, and never calls this one
+/// @param neighbour a worker that never calls this one
 record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
         implements GenServer<OrdinaryWorker.Message, OrdinaryWorker.State>, Handoff.AsIs<OrdinaryWorker.State> {
 
@@ -54,8 +55,7 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
         LINKED_NEIGHBOUR,
         LARGE_STATE,
         SLOW_HANDLER,
-        CALLS_NEIGHBOUR,
-        CRASH_LOOP
+        CALLS_NEIGHBOUR
     }
 
     sealed interface Message {}
@@ -77,64 +77,41 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
     /// The worker changes both collections in place.
     record State(Set<String> events, List<From<Integer>> waiting, String ballast) {}
 
-    /// Watches the workers from outside.
-    interface Observer {
-        default void initialized(String id) {}
-
-        /// Throws to fail the restore.
-        default void restored(String id, Set<String> events) {}
-
-        default void handled(String id, String event) {}
-
-        /// The worker begins or ends a call to its neighbour.
-        default void blocked(String id, boolean isBlocked) {}
-
-        /// Throws to crash the worker.
-        default void ticked(OrdinaryWorker worker) {}
-    }
-
     /// The parts of one node that the workers use.
     record Services(
             DistributedSupervisor workers,
             Router<String> router,
             Topic<Announce> topic,
             Groups groups,
-            HordeRegistry names,
-            Observer observer) {
+            HordeRegistry names) {
 
-        static Services start(
-                Cluster cluster, SupervisorOptions options, Function<String, OrdinaryWorker> byId, Observer observer) {
+        static Services start(Cluster cluster, SupervisorOptions options, Map<String, OrdinaryWorker> byId) {
             Topics topics = Topics.of(cluster);
             Groups groups = Groups.of(cluster);
             HordeRegistry names = HordeRegistry.of(cluster, "names");
             DistributedSupervisor workers = DistributedSupervisor.of(cluster, "workers", options);
-            Router<String> router = Router.byKey(workers, id -> ChildSpec.of(id, byId.apply(id)));
-            var services =
-                    new Services(workers, router, topics.topic(CHANNEL, Announce.class), groups, names, observer);
+            Router<String> router = Router.byKey(workers, id -> ChildSpec.of(id, requireNonNull(byId.get(id))));
+            var services = new Services(workers, router, topics.topic(CHANNEL, Announce.class), groups, names);
             cluster.node().addResources(Resources.of(services, topics));
             cluster.node().start(Supervisor.of(Strategy.REST_FOR_ONE, topics, groups, names, workers));
             return services;
         }
     }
 
-    /// Draws workers that have each of the given traits with a probability of a third.
-    static Map<String, OrdinaryWorker> generate(RandomGenerator random, int count, Set<Trait> possible) {
+    /// Draws workers that have each trait with a probability of a third.
+    static Map<String, OrdinaryWorker> generate(RandomGenerator random, int count) {
         Map<String, OrdinaryWorker> workers = new LinkedHashMap<>();
-        List<String> stable = new ArrayList<>();
+        List<String> earlier = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Set<Trait> traits = EnumSet.noneOf(Trait.class);
-            possible.stream().filter(_ -> random.nextInt(3) == 0).forEach(traits::add);
-            if (traits.contains(Trait.CRASH_LOOP)) {
-                // The link would rightly crash the neighbour too.
-                traits.remove(Trait.LINKED_NEIGHBOUR);
-            }
+            EnumSet.allOf(Trait.class).stream()
+                    .filter(_ -> random.nextInt(3) == 0)
+                    .forEach(traits::add);
             Optional<String> neighbour =
-                    stable.isEmpty() ? Optional.empty() : Optional.of(stable.get(random.nextInt(stable.size())));
+                    earlier.isEmpty() ? Optional.empty() : Optional.of(earlier.get(random.nextInt(earlier.size())));
             var worker = new OrdinaryWorker("worker-" + i, traits, neighbour);
             workers.put(worker.id(), worker);
-            if (!worker.has(Trait.CRASH_LOOP)) {
-                stable.add(worker.id());
-            }
+            earlier.add(worker.id());
         }
         return workers;
     }
@@ -143,17 +120,12 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
         return traits.contains(trait);
     }
 
-    boolean ticks() {
-        return has(Trait.TIMER) || has(Trait.CRASH_LOOP);
-    }
-
     private static Services services() {
         return Self.resource(Services.class);
     }
 
     @Override
     public State init() {
-        services().observer().initialized(id);
         setUp();
         return new State(
                 new LinkedHashSet<>(), new ArrayList<>(), has(Trait.LARGE_STATE) ? "x".repeat(LARGE_BYTES) : "");
@@ -161,14 +133,13 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
 
     @Override
     public State restore(State state, int version) {
-        services().observer().restored(id, state.events());
         setUp();
         return state;
     }
 
     private void setUp() {
         Services services = services();
-        if (ticks()) {
+        if (has(Trait.TIMER)) {
             Self.sendEvery(TICK_INTERVAL, new Tick());
         }
         if (has(Trait.TOPIC)) {
@@ -196,29 +167,24 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
         switch (message) {
             case Apply apply -> {
                 work();
-                add(apply.event(), state);
+                state.events().add(apply.event());
                 return Step.reply(apply, state.events().size(), state);
             }
             case Size size -> {
                 return Step.reply(size, state.events().size(), state);
             }
             case Await await -> {
-                add(await.event(), state);
+                state.events().add(await.event());
                 state.waiting().add(Self.from(await));
             }
             case Wake _ -> {
                 state.waiting().forEach(caller -> caller.reply(state.events().size()));
                 state.waiting().clear();
             }
-            case Announce(String event) -> add(event, state);
-            case Tick _ -> services().observer().ticked(this);
+            case Announce(String event) -> state.events().add(event);
+            case Tick _ -> {}
         }
         return Step.noReply(state);
-    }
-
-    private void add(String event, State state) {
-        services().observer().handled(id, event);
-        state.events().add(event);
     }
 
     private void work() {
@@ -226,9 +192,7 @@ record OrdinaryWorker(String id, Set<Trait> traits, Optional<String> neighbour)
             Self.sleep(Duration.ofMillis(Self.node().host().entropy().random().nextInt(400)));
         }
         if (has(Trait.CALLS_NEIGHBOUR) && neighbour.isPresent()) {
-            services().observer().blocked(id, true);
             var _ = services().router().call(neighbour.get(), new Size(), CALL_TIMEOUT);
-            services().observer().blocked(id, false);
         }
     }
 }

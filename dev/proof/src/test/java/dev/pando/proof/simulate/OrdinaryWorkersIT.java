@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -50,8 +49,7 @@ final class OrdinaryWorkersIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int CALLERS = 16;
-    private static final Map<String, OrdinaryWorker> WORKERS = OrdinaryWorker.generate(
-            new SplittableRandom(1), 10_000, EnumSet.complementOf(EnumSet.of(Trait.CRASH_LOOP)));
+    private static final Map<String, OrdinaryWorker> WORKERS = OrdinaryWorker.generate(new SplittableRandom(1), 10_000);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -79,10 +77,7 @@ final class OrdinaryWorkersIT {
                     .listen("127.0.0.1", port)
                     .hosts(List.of("127.0.0.1:" + seed));
             return Services.start(
-                    Cluster.join(node, config),
-                    SupervisorOptions.of(Placement.consistentHash()),
-                    id -> requireNonNull(WORKERS.get(id)),
-                    new OrdinaryWorker.Observer() {});
+                    Cluster.join(node, config), SupervisorOptions.of(Placement.consistentHash()), WORKERS);
         }
     }
 

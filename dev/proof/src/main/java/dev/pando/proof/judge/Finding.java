@@ -1,0 +1,70 @@
+package dev.pando.proof.judge;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.pando.proof.judge.check.Rule;
+import dev.pando.proof.judge.plan.Option;
+import dev.pando.proof.judge.plan.Plan;
+import dev.pando.proof.judge.plan.Words;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/// A plan that breaks a rule. Its text is one line: `lost-write: seed=1 nodes=2 workers=6 session | stop n1`, with the
+/// prefix `worse` for a regression.
+///
+/// @param isRegression whether the harm is clearly worse than on a baseline. The manual may excuse it
+public record Finding(Rule rule, boolean isRegression, Plan plan) {
+
+    private static final String REGRESSION = "worse ";
+
+    /// The options that only make a fault likely to show.
+    private static final Set<Option> TRAFFIC =
+            EnumSet.of(Option.NODES, Option.WORKERS, Option.TRICKLE, Option.BURSTS, Option.LOAD, Option.LATENCY);
+
+    /// The faults of today's build that nobody has fixed yet, from `known-faults.txt`.
+    public static List<Finding> known() {
+        try (InputStream list = requireNonNull(Finding.class.getResourceAsStream("known-faults.txt"))) {
+            return new String(list.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(Finding::parse)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Finding parse(String line) {
+        List<String> halves = List.of(line.split(":", 2));
+        return new Finding(
+                Words.parse(halves.getFirst().replace(REGRESSION, ""), Rule.values()),
+                line.startsWith(REGRESSION),
+                Plan.parse(halves.getLast()));
+    }
+
+    /// Whether another finding is probably a case of this shrunk one. It must break the same rule with the same kind
+    /// of worker, and have these options, with at least a quarter of their values, and a fault if this one has any.
+    public boolean explains(Finding other) {
+        return rule == other.rule
+                && isRegression == other.isRegression
+                && plan.hasHandoff() == other.plan.hasHandoff()
+                && (plan.equals(plan.withoutFaults()) || !other.plan.equals(other.plan.withoutFaults()))
+                && plan.options().keySet().stream()
+                        .allMatch(
+                                option -> TRAFFIC.contains(option) || 4L * other.plan.get(option) >= plan.get(option));
+    }
+
+    Finding with(Plan other) {
+        return new Finding(rule, isRegression, other);
+    }
+
+    @Override
+    public String toString() {
+        return (isRegression ? REGRESSION : "") + Words.of(rule) + ": " + plan;
+    }
+}

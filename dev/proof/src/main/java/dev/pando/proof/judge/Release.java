@@ -1,0 +1,30 @@
+package dev.pando.proof.judge;
+
+import dev.pando.proof.judge.check.Outcome;
+import dev.pando.proof.judge.plan.Plan;
+import dev.pando.proof.judge.play.Run;
+import dev.pando.testkit.Simulation;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// A build of Pando on which plans run.
+@FunctionalInterface
+public interface Release extends AutoCloseable {
+
+    Outcome play(Plan plan);
+
+    /// The build of this JVM.
+    static Release today() {
+        return plan -> Outcome.of(plan, Run.play(plan, Simulation.of(plan.seed()), true));
+    }
+
+    /// The build whose jars are in a folder, of release 0.6 or later.
+    ///
+    /// @throws IllegalArgumentException if a jar is missing
+    static Release in(Path folder) throws IOException {
+        return new ForkedRelease(folder);
+    }
+
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,146 @@
+package dev.pando.proof.judge;
+
+import dev.pando.proof.judge.check.Outcome;
+import dev.pando.proof.judge.check.Rule;
+import dev.pando.proof.judge.plan.Plan;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Examines plans, and reports each new kind of finding once. Thread-safe.
+///
+/// A violation needs no confirmation, because its seed replays it. But two releases schedule one seed differently, so
+/// a difference between them counts only if it recurs with most of several further seeds.
+public final class Search {
+
+    private static final int CONFIRMING_SEEDS = 7;
+    private static final int MISSES_MAX = 1;
+    /// A smaller plan schedules differently too, so it gets further seeds.
+    private static final int SHRINKING_SEEDS = 3;
+
+    /// @param drawn the seed of the plan before it was shrunk
+    public record Report(long drawn, Finding finding, String evidence) {}
+
+    private final Release subject;
+    private final Optional<Release> baseline;
+    /// How many plans each known or reported finding has explained.
+    private final Map<Finding, Integer> cases = new LinkedHashMap<>();
+
+    /// @param known findings that are only counted
+    public Search(Release subject, Optional<Release> baseline, List<Finding> known) {
+        this.subject = subject;
+        this.baseline = baseline;
+        known.forEach(finding -> cases.put(finding, 0));
+    }
+
+    /// Shrinks the findings of a plan that the subject has played, unless earlier ones explain them.
+    public List<Report> examine(Plan plan, Outcome outcome) {
+        List<Report> reports = new ArrayList<>();
+        for (Finding finding : findings(plan, outcome)) {
+            if (countIfExplained(finding)) {
+                continue;
+            }
+            Finding shrunk = finding.with(Shrinker.shrink(plan, smaller -> reproduce(finding.with(smaller))));
+            if (addIfNew(shrunk)) {
+                reports.add(report(plan, shrunk, subject.play(shrunk.plan())));
+            }
+        }
+        return reports;
+    }
+
+    /// All findings of a plan as it is, also the known ones.
+    public List<Report> replay(Plan plan, Outcome outcome) {
+        return findings(plan, outcome).stream()
+                .map(finding -> report(plan, finding, outcome))
+                .toList();
+    }
+
+    public synchronized int cases(Finding finding) {
+        return cases.getOrDefault(finding, 0);
+    }
+
+    private List<Finding> findings(Plan plan, Outcome outcome) {
+        List<Finding> findings = new ArrayList<>();
+        outcome.violatedRules().forEach(rule -> findings.add(new Finding(rule, false, plan)));
+        // The baseline need not play a plan in which nothing can be worse.
+        if (baseline.isPresent() && !worseRules(outcome, Outcome.HARMLESS).isEmpty()) {
+            worseRules(outcome, baseline.get().play(plan)).stream()
+                    .map(rule -> new Finding(rule, true, plan))
+                    .filter(finding -> confirm(finding).isPresent())
+                    .forEach(findings::add);
+        }
+        return findings;
+    }
+
+    private static List<Rule> worseRules(Outcome outcome, Outcome other) {
+        return Stream.of(Rule.values())
+                .filter(rule -> outcome.isWorseThan(other, rule))
+                .toList();
+    }
+
+    private synchronized boolean addIfNew(Finding finding) {
+        return !countIfExplained(finding) && cases.put(finding, 1) == null;
+    }
+
+    private synchronized boolean countIfExplained(Finding finding) {
+        Optional<Finding> earlier =
+                cases.keySet().stream().filter(one -> one.explains(finding)).findFirst();
+        earlier.ifPresent(one -> cases.merge(one, 1, Integer::sum));
+        return earlier.isPresent();
+    }
+
+    /// The plan of a finding, with a seed that shows it.
+    private Optional<Plan> reproduce(Finding finding) {
+        return finding.isRegression()
+                ? confirm(finding)
+                : withSeeds(finding.plan(), SHRINKING_SEEDS).stream()
+                        .filter(plan -> shows(finding.with(plan)))
+                        .findFirst();
+    }
+
+    private Optional<Plan> confirm(Finding finding) {
+        List<Plan> showing = new ArrayList<>();
+        int misses = 0;
+        for (Plan plan : withSeeds(finding.plan(), CONFIRMING_SEEDS)) {
+            if (shows(finding.with(plan))) {
+                showing.add(plan);
+            } else if (showing.isEmpty() || ++misses > MISSES_MAX) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(showing.getFirst());
+    }
+
+    static List<Plan> withSeeds(Plan plan, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(offset -> plan.withSeed(plan.seed() + offset))
+                .toList();
+    }
+
+    boolean shows(Finding finding) {
+        Outcome outcome = subject.play(finding.plan());
+        Rule rule = finding.rule();
+        return finding.isRegression()
+                ? outcome.isWorseThan(Outcome.HARMLESS, rule)
+                        && outcome.isWorseThan(baseline.orElseThrow().play(finding.plan()), rule)
+                : outcome.violation(rule).isPresent();
+    }
+
+    private Report report(Plan drawn, Finding finding, Outcome outcome) {
+        String there = baseline.map(other ->
+                        "; the baseline has " + other.play(finding.plan()).extent(finding.rule()))
+                .orElse("");
+        return new Report(
+                drawn.seed(),
+                finding,
+                outcome.extent(finding.rule())
+                        + there
+                        + outcome.example(finding.rule())
+                                .map(harm -> ": " + harm.evidence())
+                                .orElse(""));
+    }
+}

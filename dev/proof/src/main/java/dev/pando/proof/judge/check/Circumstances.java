@@ -1,0 +1,259 @@
+package dev.pando.proof.judge.check;
+
+import dev.pando.proof.judge.history.Event;
+import dev.pando.proof.judge.history.Event.At;
+import dev.pando.proof.judge.history.Event.Confirmed;
+import dev.pando.proof.judge.history.Event.Performed;
+import dev.pando.proof.judge.history.Event.Phase;
+import dev.pando.proof.judge.history.Event.Reached;
+import dev.pando.proof.judge.history.Event.Sent;
+import dev.pando.proof.judge.history.Event.Surveyed;
+import dev.pando.proof.judge.history.Event.Via;
+import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Action.Verb;
+import dev.pando.proof.judge.plan.Option;
+import dev.pando.proof.judge.plan.Plan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The periods of a run in which the manual promises less: a fault, a lost majority, and a shutdown without enough
+/// time. The constants are the manual's figures.
+final class Circumstances {
+
+    /// For the detection of a lost node, a quorum's margin, and the reunion after a partition.
+    static final int RECOVERY_MILLIS = 20_000;
+    /// For the network, and a router's pauses between its attempts.
+    static final int SLACK_MILLIS = 500;
+    static final int HAND_OVER_MILLIS = 5_000;
+    static final int CHILD_SHUTDOWN_MILLIS = 5_000;
+    static final int MAILBOX_WAIT_MILLIS = 2_000;
+
+    private static final int DETECTION_MILLIS = 7_000;
+    private static final int DRAIN_MILLIS = 20_000;
+    private static final int JOIN_MILLIS = 15_000;
+
+    /// @param isRushed whether the application's callbacks need more time than the shutdown has
+    /// @param isOfCluster whether all nodes stop, at the end of the run
+    record Stop(String instance, Span span, boolean isRushed, boolean isOfCluster) {}
+
+    record Fault(At victim, boolean isCrash, Span span) {
+
+        Span withRecovery() {
+            return span.widen(0, RECOVERY_MILLIS);
+        }
+    }
+
+    final Plan plan;
+    final History history;
+    final List<Fault> faults;
+    final List<Stop> stops;
+    /// When the survey began.
+    final double end;
+
+    private final List<Span> minorities;
+    private final double handlerMillis;
+
+    Circumstances(Plan plan, History history) {
+        this.plan = plan;
+        this.history = history;
+        this.end = history.all(Surveyed.class).mapToDouble(Event::millis).min().orElse(Double.MAX_VALUE);
+        this.faults = history.all(Performed.class)
+                .filter(done -> done.action().verb().isFault())
+                .map(done -> new Fault(
+                        done.at(),
+                        done.action().verb() == Verb.CRASH,
+                        Span.at(done).widen(0, done.action().number())))
+                .toList();
+        this.handlerMillis = Math.max(plan.longestHandlerMillis(), plan.get(Option.STEPS)) + longestNestedCall();
+        this.minorities = plan.has(Option.QUORUM) ? findMinorities() : List.of();
+        this.stops = reached(Phase.SIGNALLED).map(this::stopAfter).toList();
+    }
+
+    Stream<Reached> reached(Phase phase) {
+        return history.all(Reached.class).filter(reached -> reached.phase() == phase);
+    }
+
+    /// The longest handler, with its calls to other workers.
+    double handlerMillis() {
+        return handlerMillis;
+    }
+
+    private double longestNestedCall() {
+        Map<Long, Double> answered = new HashMap<>();
+        history.all(Confirmed.class).forEach(confirmed -> answered.put(confirmed.write(), confirmed.millis()));
+        return history.all(Sent.class)
+                .filter(sent -> sent.via() == Via.NESTED_CALL)
+                .mapToDouble(sent -> answered.getOrDefault(
+                                sent.write(),
+                                Math.min(sent.millis() + sent.timeout(), history.timeOf(sent.instance(), Phase.EXITED)))
+                        - sent.millis())
+                .max()
+                .orElse(0);
+    }
+
+    /// The time for which a shutdown moves workers.
+    double drainMillis() {
+        int deadline = plan.has(Option.STOPS_TREE) ? 25_000 : plan.get(Option.DEADLINE, Integer.MAX_VALUE);
+        return Math.min(Math.min(plan.get(Option.DRAIN, DRAIN_MILLIS), 0.8 * deadline), plan.graceMillis());
+    }
+
+    /// The longest time that the callbacks of one move take, with the documented waits for them.
+    double moveMillis() {
+        double mailbox = Math.min(MAILBOX_WAIT_MILLIS, 100 * handlerMillis);
+        double replies = Math.max(
+                plan.has(Option.LINKED_REPLY) ? plan.get(Option.LINKED_REPLY) + MAILBOX_WAIT_MILLIS : 0,
+                plan.has(Option.LONG_POLLS)
+                        ? Math.max(MAILBOX_WAIT_MILLIS, plan.get(Option.DRAIN, DRAIN_MILLIS) / 4.0)
+                        : 0);
+        // The worker may still be starting when its move begins.
+        return mailbox
+                + handlerMillis
+                + replies
+                + plan.get(Option.EXPORT)
+                + 2 * plan.get(Option.START)
+                + plan.get(Option.TERMINATE)
+                + SLACK_MILLIS;
+    }
+
+    private Stop stopAfter(Reached signal) {
+        var span = new Span(signal.millis(), history.timeOf(signal.instance(), Phase.EXITED));
+        boolean isOfCluster = signal.millis() >= end;
+        double needed = moveMillis() + (isOfCluster ? 0 : waitForSuccessor(span));
+        if (faults.stream()
+                .anyMatch(fault -> fault.span().widen(0, DETECTION_MILLIS).overlaps(span))) {
+            needed += DETECTION_MILLIS + moveMillis();
+        }
+        if (history.timeOf(signal.instance(), Phase.READY) > signal.millis()) {
+            needed += plan.get(Option.SLOW_CHILD);
+        }
+        return new Stop(signal.instance(), span, needed > drainMillis(), isOfCluster);
+    }
+
+    /// The time from a signal until a sound node is ready that outlasts the shutdown.
+    double waitForSuccessor(Span stop) {
+        return reached(Phase.READY)
+                .filter(ready -> history.timeOf(ready.instance(), Phase.CONNECTED) <= stop.from())
+                .filter(ready -> Stream.of(Phase.SIGNALLED, Phase.EXITED, Phase.BROKEN)
+                        .allMatch(phase -> history.timeOf(ready.instance(), phase) > stop.to()))
+                .filter(ready -> !new Span(
+                                history.timeOf(ready.instance(), Phase.DRAINED),
+                                history.timeOf(ready.instance(), Phase.UNDRAINED))
+                        .overlaps(stop))
+                .filter(ready -> !isIsolated(ready.at(), stop))
+                .mapToDouble(ready -> Math.max(0, ready.millis() - stop.from()))
+                .min()
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    /// Whether a node is cut off or paused, or has not found its peers again.
+    boolean isIsolated(At instance, Span span) {
+        return faults.stream()
+                .anyMatch(fault -> !fault.isCrash()
+                        && fault.victim().node().equals(instance.node())
+                        && fault.withRecovery().overlaps(span));
+    }
+
+    /// A majority ends only when a voter exits or has a fault, and returns when one gets ready or recovers.
+    private List<Span> findMinorities() {
+        List<Double> returns = Stream.concat(
+                        reached(Phase.READY).map(Event::millis),
+                        faults.stream().map(fault -> fault.withRecovery().to() + 1))
+                .filter(this::hasMajority)
+                .sorted()
+                .toList();
+        return Stream.concat(
+                        reached(Phase.EXITED).map(Event::millis),
+                        faults.stream().map(fault -> fault.span().from()))
+                .filter(millis -> millis < end && !hasMajority(millis))
+                .map(millis -> new Span(
+                        millis,
+                        returns.stream()
+                                .filter(later -> later > millis)
+                                .findFirst()
+                                .orElse(end)))
+                .toList();
+    }
+
+    private boolean hasMajority(double millis) {
+        long voters = reached(Phase.READY)
+                .filter(ready -> plan.isVoter(ready.at().node()) && ready.millis() <= millis)
+                .filter(ready -> history.timeOf(ready.instance(), Phase.EXITED) > millis)
+                .filter(ready -> !isIsolated(ready.at(), new Span(millis, millis)))
+                .count();
+        return voters > Plan.VOTERS.size() / 2;
+    }
+
+    /// Anything that can fail a request, or end a worker inside its handler.
+    Optional<Excuse> disruption(Span span) {
+        return fault(span).or(() -> minority(span)).or(() -> rushedStop(span)).or(() -> slowJoin(span));
+    }
+
+    Optional<Excuse> fault(Span span) {
+        return faults.stream()
+                .filter(fault ->
+                        fault.withRecovery().widen(SLACK_MILLIS, moveMillis()).overlaps(span))
+                .map(fault -> fault.isCrash() ? Excuse.CRASH : Excuse.PARTITION)
+                .findFirst();
+    }
+
+    /// A voter's supervisor stops before its node exits, so a minority begins within that node's shutdown.
+    Optional<Excuse> minority(Span span) {
+        return Excuse.NO_QUORUM.when(minorities.stream().anyMatch(minority -> {
+            double shutdown = stops.stream()
+                    .filter(stop -> stop.span().to() == minority.from())
+                    .mapToDouble(stop -> stop.span().length())
+                    .sum();
+            return minority.widen(shutdown, RECOVERY_MILLIS + moveMillis()).overlaps(span);
+        }));
+    }
+
+    /// Whether a node has shut down while no majority could take its workers.
+    boolean hasStoppedInMinority(String instance) {
+        return stopOf(instance)
+                .filter(stop -> minorities.stream()
+                        .anyMatch(minority -> minority.from() != stop.span().to() && minority.overlaps(stop.span())))
+                .isPresent();
+    }
+
+    Optional<Stop> stopOf(String instance) {
+        return stops.stream().filter(stop -> stop.instance().equals(instance)).findFirst();
+    }
+
+    Optional<Excuse> rushedStop(Span span) {
+        return Excuse.DEADLINE.when(stops.stream()
+                .filter(stop -> !stop.isOfCluster())
+                .anyMatch(stop ->
+                        stop.isRushed() && stop.span().widen(0, RECOVERY_MILLIS).overlaps(span)));
+    }
+
+    /// A feed's casts start second copies once the join has timed out.
+    Optional<Excuse> slowJoin(Span span) {
+        return Excuse.SLOW_JOIN.when(plan.get(Option.SLOW_CHILD) + plan.get(Option.DISCOVERY) >= JOIN_MILLIS
+                && (plan.has(Option.FEED) || plan.has(Option.CALLS_SERVICES))
+                && reached(Phase.BOOTED)
+                        .anyMatch(boot -> Span.at(boot)
+                                .widen(0, plan.get(Option.SLOW_CHILD) + RECOVERY_MILLIS + moveMillis())
+                                .overlaps(span)));
+    }
+
+    /// Whether the nodes may disagree on the candidates for a worker.
+    boolean areCandidatesChanging(Span span) {
+        return history.all(Reached.class).anyMatch(reached -> switch (reached.phase()) {
+            case BOOTED ->
+                new Span(
+                                reached.millis(),
+                                Math.min(
+                                        history.timeOf(reached.instance(), Phase.READY),
+                                        history.timeOf(reached.instance(), Phase.EXITED)))
+                        .widen(0, SLACK_MILLIS)
+                        .overlaps(span);
+            case BROKEN -> new Span(reached.millis(), history.timeOf(reached.instance(), Phase.EXITED)).overlaps(span);
+            case SIGNALLED, DRAINED, UNDRAINED ->
+                Span.at(reached).widen(SLACK_MILLIS, SLACK_MILLIS).overlaps(span);
+            default -> false;
+        });
+    }
+}

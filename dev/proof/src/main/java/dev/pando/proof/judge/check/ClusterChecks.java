@@ -1,0 +1,190 @@
+package dev.pando.proof.judge.check;
+
+import dev.pando.proof.judge.check.Circumstances.Stop;
+import dev.pando.proof.judge.history.Event;
+import dev.pando.proof.judge.history.Event.Backlog;
+import dev.pando.proof.judge.history.Event.Busy;
+import dev.pando.proof.judge.history.Event.Counted;
+import dev.pando.proof.judge.history.Event.Health;
+import dev.pando.proof.judge.history.Event.Phase;
+import dev.pando.proof.judge.history.Event.RestoreFailed;
+import dev.pando.proof.judge.history.Event.SecondSingleton;
+import dev.pando.proof.judge.history.Event.Sent;
+import dev.pando.proof.judge.history.Event.Started;
+import dev.pando.proof.judge.history.Event.Surveyed;
+import dev.pando.proof.judge.history.Event.Threw;
+import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Option;
+import dev.pando.proof.judge.plan.Plan;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The checks of the nodes: their counts of lost states, their health, their queues and their shutdowns.
+final class ClusterChecks {
+
+    /// `docker stop` grants so much.
+    private static final int IDLE_STOP_MILLIS_MAX = 9_000;
+    /// A subscription closes after 5 s beyond its `backlogMax`.
+    private static final int BACKLOG_MILLIS_MAX = 10_000;
+    /// A new node halts after the restores of so many workers have failed.
+    private static final int FAILED_RESTORES_MAX = 3;
+
+    private static final List<String> CHECKS_OF_THE_PAST = List.of(".states-lost", ".starts-failed", ".capacity");
+
+    private final Circumstances circumstances;
+    private final Plan plan;
+    private final History history;
+    private final List<String> damaged;
+
+    /// @param damaged the workers whose losses the nodes must have counted
+    ClusterChecks(Circumstances circumstances, List<String> damaged) {
+        this.circumstances = circumstances;
+        this.plan = circumstances.plan;
+        this.history = circumstances.history;
+        this.damaged = damaged;
+    }
+
+    Stream<Harm> harms() {
+        return Stream.of(counts(), health(), halts(), nodes(), singletons(), backlogs(), stops())
+                .flatMap(harms -> harms);
+    }
+
+    private Span wholeRun() {
+        return new Span(0, circumstances.end);
+    }
+
+    private Stream<Harm> counts() {
+        long counted = history.all(Counted.class).mapToLong(Counted::states).sum();
+        List<String> inits = history.all(Started.class)
+                .filter(start -> !start.isRestored())
+                .map(Started::worker)
+                .toList();
+        long resets = inits.size() - inits.stream().distinct().count();
+        if (counted < damaged.size()
+                || (counted > resets && circumstances.disruption(wholeRun()).isEmpty())) {
+            return Stream.of(new Harm(
+                    Rule.MISCOUNTED_LOSS,
+                    Optional.empty(),
+                    counted + " counted after " + resets + " resets; writes are lost of " + damaged));
+        }
+        return Stream.empty();
+    }
+
+    private Stream<Harm> health() {
+        // The warning lasts for 15 minutes.
+        boolean mustWarn =
+                !damaged.isEmpty() && circumstances.end < Duration.ofMinutes(15).toMillis();
+        return history.all(Health.class)
+                .filter(health -> health.millis() >= circumstances.end)
+                .mapMulti((health, harms) -> {
+                    if (mustWarn && !fails(health, ".states-lost")) {
+                        harms.accept(Harm.of(Rule.WRONG_HEALTH, health));
+                    }
+                    if (health.failing().stream()
+                            .anyMatch(check -> CHECKS_OF_THE_PAST.stream().noneMatch(check::endsWith))) {
+                        harms.accept(Harm.of(Rule.WRONG_HEALTH, health));
+                    }
+                });
+    }
+
+    private static boolean fails(Health health, String suffix) {
+        return health.failing().stream().anyMatch(check -> check.endsWith(suffix));
+    }
+
+    /// A restore that succeeds elsewhere proves that the build is at fault.
+    private Stream<Harm> halts() {
+        int proofsMax = plan.has(Option.TWO_SUPERVISORS) ? 2 * FAILED_RESTORES_MAX : FAILED_RESTORES_MAX;
+        return history.all(Health.class)
+                .filter(health -> !fails(health, ".types"))
+                .filter(health -> history.all(RestoreFailed.class)
+                                .filter(failed -> failed.instance().equals(health.instance()))
+                                .filter(failed -> history.all(Started.class)
+                                        .anyMatch(start -> start.isRestored()
+                                                && start.worker().equals(failed.worker())
+                                                && Span.between(failed, health)
+                                                        .widen(0, -Circumstances.MAILBOX_WAIT_MILLIS)
+                                                        .contains(start.millis())))
+                                .map(RestoreFailed::worker)
+                                .distinct()
+                                .count()
+                        >= proofsMax)
+                .map(health -> Harm.of(Rule.BROKEN_BUILD_READY, health, circumstances.disruption(wholeRun())));
+    }
+
+    private Stream<Harm> nodes() {
+        long count = history.all(Surveyed.class).count();
+        return history.all(Surveyed.class).mapMulti((node, harms) -> {
+            if (node.members() != count || history.timeOf(node.instance(), Phase.READY) > node.millis()) {
+                harms.accept(Harm.of(Rule.NOT_CONVERGED, node));
+            }
+            if (node.queued() > 0) {
+                harms.accept(Harm.of(Rule.QUEUED_MESSAGES, node));
+            }
+            if (node.misplaced() > 0) {
+                harms.accept(Harm.of(
+                        Rule.UNBALANCED,
+                        node,
+                        Excuse.SLOW_MOVE.when(circumstances.moveMillis() > Circumstances.HAND_OVER_MILLIS)));
+            }
+        });
+    }
+
+    /// Nodes that start together are each the first one.
+    private Stream<Harm> singletons() {
+        double begun = history.all(Sent.class).mapToDouble(Event::millis).min().orElse(0);
+        return history.all(SecondSingleton.class)
+                .filter(second -> new Span(begun, circumstances.end).contains(second.millis()))
+                .map(second -> Harm.of(Rule.STARTED_TWICE, second, circumstances.disruption(Span.at(second))));
+    }
+
+    private Stream<Harm> backlogs() {
+        Map<String, Backlog> lastWithinLimit = new HashMap<>();
+        for (Backlog backlog : history.all(Backlog.class).toList()) {
+            if (backlog.messages() <= backlog.backlogMax() + 1) {
+                lastWithinLimit.put(backlog.instance(), backlog);
+            }
+            Span beyond = Span.between(lastWithinLimit.getOrDefault(backlog.instance(), backlog), backlog);
+            if (beyond.length() > BACKLOG_MILLIS_MAX) {
+                return Stream.of(Harm.of(Rule.QUEUED_MESSAGES, backlog, circumstances.fault(beyond)));
+            }
+        }
+        return Stream.empty();
+    }
+
+    private Stream<Harm> stops() {
+        return circumstances.stops.stream()
+                .filter(stop -> idleMillis(stop) > IDLE_STOP_MILLIS_MAX
+                        || stop.span().length()
+                                > plan.get(Option.DEADLINE, plan.graceMillis()) + Circumstances.MAILBOX_WAIT_MILLIS)
+                .map(stop -> new Harm(
+                        Rule.SLOW_STOP,
+                        circumstances.disruption(stop.span()).or(() -> Excuse.CRASH.when(hasCrashes(stop))),
+                        stop.toString()));
+    }
+
+    private boolean hasCrashes(Stop stop) {
+        return history.all(Threw.class)
+                .anyMatch(threw ->
+                        stop.span().widen(Circumstances.RECOVERY_MILLIS, 0).contains(threw.millis()));
+    }
+
+    double idleStopMillis() {
+        return circumstances.stops.stream().mapToDouble(this::idleMillis).max().orElse(0);
+    }
+
+    /// A shutdown need not wait for the requests that other nodes send well after its signal.
+    private double idleMillis(Stop stop) {
+        Set<Long> later = history.all(Sent.class)
+                .filter(sent -> sent.millis() > stop.span().from() + Circumstances.MAILBOX_WAIT_MILLIS
+                        && !sent.instance().equals(stop.instance()))
+                .map(Sent::write)
+                .collect(Collectors.toSet());
+        return stop.span().idleMillis(history.all(Busy.class).filter(busy -> !later.contains(busy.write())));
+    }
+}

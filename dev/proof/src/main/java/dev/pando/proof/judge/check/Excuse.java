@@ -1,0 +1,43 @@
+package dev.pando.proof.judge.check;
+
+import java.util.Optional;
+
+/// A limit that the manual states, and that therefore excuses a harm.
+public enum Excuse {
+    CRASH("guide/distributed-workers.md", "A crash of the worker or its node still does."),
+    PARTITION("reference/guarantees.md", "during a partition, and after a live node was wrongly declared dead"),
+    LOSING_COPY("guide/distributed-workers.md", "one copy of a worker stays, and the states of the others are dropped"),
+    NO_QUORUM("reference/guarantees.md", "A node that cannot reach a majority of the voters stops its workers"),
+    DEADLINE("guide/distributed-workers.md", "if a handler outlasts the shutdown's"),
+    SLOW_TERMINATE("guide/servers.md", "but never after a kill"),
+    SLOW_MOVE("reference/configuration.md", "After it, the worker resumes where it was"),
+    SLOW_JOIN("reference/lifecycle.md", "with a warning if a topology or one child takes 15 s"),
+    NEW_CANDIDATE("reference/guarantees.md", "or another copy wins"),
+    OVERLOAD("guide/distributed-workers.md", "A worker handles one message at a time"),
+    DEFERRED_REPLY("guide/distributed-workers.md", "Poll again with a new request."),
+    PASSIVATION("guide/distributed-workers.md", "The state ends with the worker"),
+    UNDELIVERED_CASTS("reference/lifecycle.md", "An error in the log counts those that are dropped."),
+    IN_FLIGHT("guide/distributed-workers.md", "It can miss one that is still on the network when its old node exits.");
+
+    private final String page;
+    private final String sentence;
+
+    Excuse(String page, String sentence) {
+        this.page = page;
+        this.sentence = sentence;
+    }
+
+    /// A file below `docs`.
+    public String page() {
+        return page;
+    }
+
+    /// Words of the sentence.
+    public String sentence() {
+        return sentence;
+    }
+
+    Optional<Excuse> when(boolean applies) {
+        return applies ? Optional.of(this) : Optional.empty();
+    }
+}

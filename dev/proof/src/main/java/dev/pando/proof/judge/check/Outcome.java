@@ -1,0 +1,78 @@
+package dev.pando.proof.judge.check;
+
+import dev.pando.proof.judge.history.Event.Stuck;
+import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The judgement of one history.
+///
+/// @param idleStopMillis the longest time that a shutdown has spent on anything but the work that it had accepted
+public record Outcome(List<Harm> harms, double idleStopMillis) {
+
+    public static final Outcome HARMLESS = new Outcome(List.of(), 0);
+
+    private static final int WORSE_FACTOR = 3;
+    private static final int SLOWER_MILLIS_MIN = 3_000;
+
+    public static Outcome of(Plan plan, History history) {
+        if (history.all(Stuck.class).findAny().isPresent()) {
+            return new Outcome(
+                    history.all(Stuck.class)
+                            .map(stuck -> Harm.of(Rule.NOT_CONVERGED, stuck))
+                            .toList(),
+                    0);
+        }
+        var circumstances = new Circumstances(plan, history);
+        List<Harm> harms = new ArrayList<>();
+        List<String> damaged = new ArrayList<>();
+        history.byWorker().forEach((id, worker) -> {
+            var states = new StateChecks(circumstances, worker);
+            states.harms().forEach(harms::add);
+            new RequestChecks(circumstances, worker).harms().forEach(harms::add);
+            if (states.hasCountableLoss()) {
+                damaged.add(id);
+            }
+        });
+        var cluster = new ClusterChecks(circumstances, damaged);
+        cluster.harms().forEach(harms::add);
+        return new Outcome(harms, cluster.idleStopMillis());
+    }
+
+    public Optional<Harm> violation(Rule rule) {
+        return of(rule).filter(harm -> harm.excuse().isEmpty()).findFirst();
+    }
+
+    /// The rules that have a harm without an excuse.
+    public List<Rule> violatedRules() {
+        return Stream.of(Rule.values())
+                .filter(rule -> violation(rule).isPresent())
+                .toList();
+    }
+
+    /// Whether a rule's harm, excused or not, is new or several times as frequent as on the baseline.
+    public boolean isWorseThan(Outcome baseline, Rule rule) {
+        // A baseline runs no health checks.
+        if (rule == Rule.WRONG_HEALTH || rule == Rule.BROKEN_BUILD_READY) {
+            return false;
+        }
+        return rule == Rule.SLOW_STOP
+                ? idleStopMillis > 2 * baseline.idleStopMillis + SLOWER_MILLIS_MIN
+                : of(rule).count() > WORSE_FACTOR * baseline.of(rule).count();
+    }
+
+    public String extent(Rule rule) {
+        return rule == Rule.SLOW_STOP ? Math.round(idleStopMillis) + " ms without work" : of(rule).count() + " cases";
+    }
+
+    public Optional<Harm> example(Rule rule) {
+        return violation(rule).or(() -> of(rule).findFirst());
+    }
+
+    private Stream<Harm> of(Rule rule) {
+        return harms.stream().filter(harm -> harm.rule() == rule);
+    }
+}

@@ -1,0 +1,222 @@
+package dev.pando.proof.judge.check;
+
+import dev.pando.proof.judge.history.Event;
+import dev.pando.proof.judge.history.Event.Busy;
+import dev.pando.proof.judge.history.Event.Effect;
+import dev.pando.proof.judge.history.Event.Failed;
+import dev.pando.proof.judge.history.Event.Failure;
+import dev.pando.proof.judge.history.Event.FinalState;
+import dev.pando.proof.judge.history.Event.Heard;
+import dev.pando.proof.judge.history.Event.Phase;
+import dev.pando.proof.judge.history.Event.Published;
+import dev.pando.proof.judge.history.Event.Sent;
+import dev.pando.proof.judge.history.Event.ServiceFailed;
+import dev.pando.proof.judge.history.Event.Started;
+import dev.pando.proof.judge.history.Event.TerminateFailed;
+import dev.pando.proof.judge.history.Event.Threw;
+import dev.pando.proof.judge.history.Event.Via;
+import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Option;
+import dev.pando.proof.judge.plan.Plan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The checks of the calls, casts and broadcasts to one worker.
+final class RequestChecks {
+
+    /// A worker that crashes too often is paused for up to this long.
+    private static final int CRASH_PAUSE_MILLIS = 10_000;
+    /// A node that shuts down drops its casts if none is delivered for this long.
+    private static final int CAST_STALL_MILLIS = 5_000;
+    /// A refused call counts as answerable if it had this much more time than it needs.
+    private static final int SPARE_MILLIS = 100;
+
+    private final Circumstances circumstances;
+    private final Plan plan;
+    private final History cluster;
+    private final History worker;
+    private final Map<Long, List<Effect>> effects;
+
+    RequestChecks(Circumstances circumstances, History worker) {
+        this.circumstances = circumstances;
+        this.plan = circumstances.plan;
+        this.cluster = circumstances.history;
+        this.worker = worker;
+        this.effects = worker.all(Effect.class)
+                .collect(Collectors.groupingBy(Effect::write, LinkedHashMap::new, Collectors.toList()));
+    }
+
+    Stream<Harm> harms() {
+        return Stream.of(
+                        repeatedEffects(),
+                        repeatedWrites(),
+                        failedCalls(),
+                        otherFailures(),
+                        lostCasts(),
+                        overtakingCasts(),
+                        broadcasts())
+                .flatMap(harms -> harms);
+    }
+
+    private Optional<Excuse> disruption(Span span) {
+        Span restart = span.widen(CRASH_PAUSE_MILLIS + circumstances.moveMillis(), 0);
+        return Excuse.CRASH
+                .when(worker.all(Threw.class).anyMatch(threw -> restart.contains(threw.millis())))
+                .or(() -> circumstances.disruption(span))
+                .or(() -> Excuse.LOSING_COPY.when(worker.all(Started.class)
+                        .anyMatch(start ->
+                                !start.isRestored() && !start.rivals().isEmpty() && restart.contains(start.millis()))));
+    }
+
+    private Stream<Harm> repeatedEffects() {
+        return effects.values().stream().filter(runs -> runs.size() > 1).map(runs -> {
+            boolean isRepeatedByClient = worker.all(Sent.class)
+                            .filter(sent -> sent.write() == runs.getFirst().write())
+                            .count()
+                    > 1;
+            return Harm.of(
+                    Rule.EFFECT_TWICE,
+                    runs.getLast(),
+                    disruption(Span.between(runs.getFirst(), runs.getLast()))
+                            .or(() -> Excuse.PASSIVATION.when(
+                                    isRepeatedByClient && plan.has(Option.PASSIVATES) && !plan.has(Option.DURABLE))));
+        });
+    }
+
+    /// No fault excuses a durable state that has a write twice.
+    private Stream<Harm> repeatedWrites() {
+        return worker.all(FinalState.class)
+                .filter(state -> plan.has(Option.DURABLE)
+                        && new HashSet<>(state.writes()).size() < state.writes().size())
+                .map(state -> Harm.of(Rule.EFFECT_TWICE, state));
+    }
+
+    /// The application itself abandons the requests for which it no longer waits.
+    private boolean isAwaited(Event failure) {
+        return failure.millis() < cluster.timeOf(failure.instance(), Phase.STOPPED_SERVING);
+    }
+
+    private Stream<Harm> failedCalls() {
+        return worker.all(Failed.class)
+                .filter(failed -> isAwaited(failed) || failed.call().via() == Via.NESTED_CALL)
+                // A poll may find no update, and a retry may get the failure of its first attempt.
+                .filter(failed ->
+                        failed.call().via() != Via.LONG_POLL && failed.call().via() != Via.RETRIED_CALL)
+                .map(failed -> {
+                    Optional<Excuse> disruption = disruption(Span.between(failed.call(), failed));
+                    return isRefusedInVain(failed) && disruption.isEmpty()
+                            ? Harm.of(Rule.REFUSED_CALL, failed)
+                            : Harm.of(Rule.FAILED_CALL, failed, disruption.or(() -> lackOfTime(failed)));
+                });
+    }
+
+    /// Whether the worker has refused a call, and then idled for as long as that call would have taken.
+    private boolean isRefusedInVain(Failed failed) {
+        Sent call = failed.call();
+        Span needed = Span.at(failed).widen(0, call.cost() + plan.get(Option.LINKED_REPLY) + SPARE_MILLIS);
+        return failed.failure() == Failure.REFUSED
+                && !plan.has(Option.CALLS_NEIGHBOUR)
+                && plan.get(Option.LOAD) < 100
+                && needed.to() < call.millis() + call.timeout()
+                && needed.idleMillis(worker.all(Busy.class)) >= needed.length();
+    }
+
+    private Optional<Excuse> lackOfTime(Failed failed) {
+        Sent call = failed.call();
+        Span time = Span.at(call).widen(0, call.timeout());
+        if (failed.failure() == Failure.OTHER && failed.millis() < time.to() - Circumstances.SLACK_MILLIS) {
+            return Excuse.DEFERRED_REPLY.when(
+                    plan.has(Option.LINKED_REPLY) && circumstances.moveMillis() > 0.75 * circumstances.drainMillis());
+        }
+        double idle = time.idleMillis(worker.all(Busy.class).filter(busy -> busy.write() != call.write()));
+        return Excuse.OVERLOAD.when(failed.failure() == Failure.REFUSED
+                || idle < call.cost() + plan.get(Option.LINKED_REPLY) + Circumstances.SLACK_MILLIS);
+    }
+
+    private Stream<Harm> otherFailures() {
+        return Stream.concat(
+                worker.all(ServiceFailed.class)
+                        .map(failed -> Harm.of(Rule.FAILED_CALL, failed, disruption(Span.at(failed)))),
+                worker.all(TerminateFailed.class)
+                        .filter(this::isAwaited)
+                        .map(failed -> Harm.of(
+                                Rule.FAILED_TERMINATE, failed, disruption(new Span(failed.begun(), failed.millis())))));
+    }
+
+    private Stream<Sent> casts() {
+        return worker.all(Sent.class).filter(sent -> sent.via() == Via.CAST);
+    }
+
+    private Stream<Harm> lostCasts() {
+        return casts().filter(cast -> !effects.containsKey(cast.write())).map(cast -> {
+            double exit = cluster.timeOf(cast.instance(), Phase.EXITED);
+            var queued = new Span(cast.millis(), exit);
+            boolean isBehindWork = worker.all(Busy.class)
+                    .anyMatch(busy ->
+                            busy.millis() < exit && busy.until() > Math.max(cast.millis(), exit - CAST_STALL_MILLIS));
+            boolean hasWaited = circumstances
+                    .stopOf(cast.instance())
+                    .filter(stop -> stop.span().length() >= Math.min(CAST_STALL_MILLIS, circumstances.drainMillis()))
+                    .isPresent();
+            return Harm.of(
+                    Rule.LOST_CAST,
+                    cast,
+                    disruption(queued).or(() -> Excuse.UNDELIVERED_CASTS.when(isBehindWork && hasWaited)));
+        });
+    }
+
+    private Stream<Harm> overtakingCasts() {
+        Map<Long, Sent> casts = casts().collect(Collectors.toMap(Sent::write, cast -> cast));
+        Map<String, Sent> latest = new HashMap<>();
+        List<Harm> harms = new ArrayList<>();
+        effects.forEach((write, runs) -> {
+            Sent cast = casts.get(write);
+            Sent before = cast == null ? null : latest.put(cast.instance(), cast);
+            // Two processes that cast at the same instant have no order.
+            if (cast != null
+                    && before != null
+                    && before.write() > write
+                    && (before.millis() > cast.millis() || before.write() == write + 1)) {
+                harms.add(Harm.of(Rule.CAST_ORDER, cast, disruption(Span.between(cast, runs.getFirst()))));
+            }
+        });
+        return harms.stream();
+    }
+
+    /// Only `Handoff` promises a subscription without a gap.
+    private Stream<Harm> broadcasts() {
+        List<Long> heard = worker.all(Heard.class).map(Heard::number).toList();
+        if (heard.isEmpty() || !plan.hasHandoff() || plan.has(Option.PASSIVATES)) {
+            return Stream.empty();
+        }
+        Map<List<Object>, Integer> latest = new HashMap<>();
+        List<Harm> harms = new ArrayList<>();
+        cluster.all(Published.class).forEach(published -> {
+            int position = heard.indexOf(published.number());
+            int highest = latest.merge(List.of(published.instance(), published.isToGroup()), position, Math::max);
+            if (position < 0 || position < highest || position != heard.lastIndexOf(published.number())) {
+                harms.add(Harm.of(Rule.MISSED_BROADCAST, published, excuseForMiss(published)));
+            }
+        });
+        return harms.stream();
+    }
+
+    private Optional<Excuse> excuseForMiss(Published published) {
+        double next = worker.all(Heard.class)
+                .filter(heard -> heard.number() > published.number())
+                .mapToDouble(Event::millis)
+                .min()
+                .orElse(circumstances.end);
+        Span flight = Span.at(published).widen(0, SPARE_MILLIS);
+        return disruption(new Span(published.millis(), next))
+                .or(() -> Excuse.IN_FLIGHT.when(
+                        circumstances.reached(Phase.EXITED).anyMatch(exit -> flight.contains(exit.millis()))));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.pando.proof.judge.check;
+
+/// A harm that users see, with the row of `docs/reference/guarantees.md` that rules it out.
+public enum Rule {
+    EFFECT_TWICE("A request is handled once, even if the worker moves to another node or passivates."),
+    LOST_WRITE("restarting nodes one by one loses no state and doubles no message"),
+    LOST_DURABLE_WRITE("Once a caller has the reply, the change survives a crash"),
+    /// A `terminate` has not saved a confirmed write, although it would have.
+    UNSAVED_WRITE("In any order of the tree after the cluster, a rolling restart loses no state"),
+    UNMERGED_WRITE("`Handoff.merge` gives the surviving copy of a worker the state of every other copy"),
+    /// A partition or pause has cost the writes of a worker that was never on its victim.
+    WRONG_SURVIVOR("Of two copies of a worker, the one that never failed over survives"),
+    MISCOUNTED_LOSS("Health reports each"),
+    WRONG_HEALTH("Health reports each"),
+    FAILED_CALL("A router retries until the caller's timeout."),
+    REFUSED_CALL("It refuses the calls that it cannot answer in time"),
+    FAILED_TERMINATE("A call during a move is handled once"),
+    LOST_CAST("The casts of one router to one key are handled once and in order"),
+    CAST_ORDER("The casts of one router to one key are handled once and in order"),
+    MISSED_BROADCAST(
+            "the subscriber gets every later message of the connected nodes, once, and those of one publisher in"
+                    + " order"),
+    ENDED_WORKER_RUNS("the loss of one node does not bring the worker back"),
+    STARTED_TWICE("a new node replaces nothing that runs"),
+    /// A worker was stopped, only to start again on the same node.
+    NEEDLESS_RESTART("If the move fails, it continues on its old node."),
+    NOT_CONVERGED("each worker id has one living process, and every node finds it"),
+    UNBALANCED("Active redistribution moves each worker to its place"),
+    BROKEN_BUILD_READY("A changed build takes over every worker with its state"),
+    QUEUED_MESSAGES("A subscriber that blocks or throws delays nobody else. A slow one is"),
+    SLOW_STOP("A node that shuts down gracefully moves its workers away within 20 seconds");
+
+    private final String guarantee;
+
+    Rule(String guarantee) {
+        this.guarantee = guarantee;
+    }
+
+    /// Words of the row.
+    public String guarantee() {
+        return guarantee;
+    }
+}

@@ -1,0 +1,161 @@
+package dev.pando.proof.judge.history;
+
+import dev.pando.proof.judge.plan.Action;
+import java.util.List;
+import java.util.Locale;
+
+/// One observation. All times are milliseconds of virtual time.
+public sealed interface Event {
+
+    At at();
+
+    default double millis() {
+        return at().millis();
+    }
+
+    default String instance() {
+        return at().instance();
+    }
+
+    /// @param instance one start of a node: `n2.5` is the node `n2`, and the fifth start in the cluster
+    record At(double millis, String instance) {
+
+        public String node() {
+            return instance.replaceFirst("\\..*", "");
+        }
+
+        @Override
+        public String toString() {
+            return String.format(Locale.ROOT, "%.1f ms on %s", millis, instance);
+        }
+    }
+
+    // ---- the platform
+
+    enum Phase {
+        BOOTED,
+        /// Has booted a build whose `restore` throws.
+        BROKEN,
+        CONNECTED,
+        READY,
+        DRAINED,
+        UNDRAINED,
+        SIGNALLED,
+        /// No longer waits for its open requests.
+        STOPPED_SERVING,
+        /// Is about to exit because its grace period has ended.
+        KILLED,
+        EXITED
+    }
+
+    record Reached(At at, Phase phase) implements Event {}
+
+    /// An action begins; one that is skipped has no event.
+    ///
+    /// @param frames how many the nodes have sent so far
+    record Performed(At at, Action action, long frames) implements Event {}
+
+    /// The simulation has failed, or the cluster has not settled.
+    record Stuck(At at, String why) implements Event {}
+
+    // ---- workers and their clients
+
+    sealed interface OfWorker extends Event {
+        String worker();
+    }
+
+    enum Via {
+        CALL,
+        /// A call by the handler of another worker.
+        NESTED_CALL,
+        /// A call with the idempotency key of one that has failed.
+        RETRIED_CALL,
+        LONG_POLL,
+        CAST
+    }
+
+    /// A write, which adds its unique number to the worker's state.
+    ///
+    /// @param cost the time of its own work
+    record Sent(At at, String worker, long write, Via via, int cost, int timeout) implements OfWorker {}
+
+    record Confirmed(At at, String worker, long write) implements OfWorker {}
+
+    enum Failure {
+        TIMEOUT,
+        REFUSED,
+        OTHER
+    }
+
+    record Failed(At at, String worker, Sent call, Failure failure, String reason) implements OfWorker {}
+
+    /// A handler has begun a write, or a step of a job, which has a negative number.
+    ///
+    /// @param origin the process whose `init` this state descends from
+    record Effect(At at, String worker, long write, String process, String origin) implements OfWorker {}
+
+    /// The application's code takes time.
+    ///
+    /// @param worker empty for a child of the tree
+    /// @param write the one that it works for, or 0
+    record Busy(At at, String worker, double until, long write) implements OfWorker {}
+
+    /// An `init` or a `restore` has returned.
+    ///
+    /// @param rivals the other living processes of this worker
+    record Started(At at, String worker, String process, boolean isRestored, List<String> rivals) implements OfWorker {}
+
+    /// A handler throws on purpose.
+    record Threw(At at, String worker) implements OfWorker {}
+
+    /// The `restore` of a broken build throws.
+    record RestoreFailed(At at, String worker) implements OfWorker {}
+
+    /// A handler could not reach a local server or the singleton.
+    record ServiceFailed(At at, String worker, String reason) implements OfWorker {}
+
+    /// A client has ended a worker, and got a confirmation.
+    ///
+    /// @param begun when it asked
+    record Ended(At at, String worker, double begun, boolean isByItself) implements OfWorker {}
+
+    record TerminateFailed(At at, String worker, double begun, String reason) implements OfWorker {}
+
+    /// A child of the tree has saved a worker's writes as it stopped.
+    record Collected(At at, String worker, List<Long> writes) implements OfWorker {}
+
+    record Published(At at, long number, boolean isToGroup) implements Event {}
+
+    record Heard(At at, String worker, long number) implements OfWorker {}
+
+    /// The messages that wait for an open subscription.
+    record Backlog(At at, int messages, int backlogMax) implements Event {}
+
+    record SecondSingleton(At at) implements Event {}
+
+    // ---- what an operator finds
+
+    /// The sum of `pando.workers.states.lost` on an instance, at its exit or at the survey.
+    record Counted(At at, long states) implements Event {}
+
+    /// The names of the health checks that fail.
+    record Health(At at, List<String> failing) implements Event {}
+
+    /// An instance of the settled cluster.
+    ///
+    /// @param queued the messages in its workers' mailboxes
+    /// @param misplaced the workers that a rebalancing has not moved
+    record Surveyed(At at, int members, int queued, int misplaced) implements Event {}
+
+    /// A worker in the settled cluster.
+    ///
+    /// @param isExpected whether it was never asked to end
+    /// @param disagreements the nodes whose supervisor, registry, group or presence says otherwise
+    record Copies(At at, String worker, int count, boolean isExpected, List<String> disagreements)
+            implements OfWorker {}
+
+    record FinalState(At at, String worker, List<Long> writes) implements OfWorker {}
+
+    /// A row of the application's table, after the whole cluster has shut down.
+    record Saved(At at, String worker, List<Long> writes) implements OfWorker {}
+}

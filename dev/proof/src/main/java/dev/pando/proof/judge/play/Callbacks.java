@@ -1,0 +1,179 @@
+package dev.pando.proof.judge.play;
+
+import dev.pando.core.ExitReason;
+import dev.pando.core.From;
+import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.Step;
+import dev.pando.core.Strategy;
+import dev.pando.core.Supervisor;
+import dev.pando.horde.DistributedSupervisor;
+import dev.pando.proof.judge.history.Event.At;
+import dev.pando.proof.judge.history.Event.Busy;
+import dev.pando.proof.judge.history.Event.Effect;
+import dev.pando.proof.judge.history.Event.Heard;
+import dev.pando.proof.judge.history.Event.Phase;
+import dev.pando.proof.judge.history.Event.RestoreFailed;
+import dev.pando.proof.judge.history.Event.ServiceFailed;
+import dev.pando.proof.judge.history.Event.Started;
+import dev.pando.proof.judge.history.Event.Threw;
+import dev.pando.proof.judge.plan.Option;
+import dev.pando.proof.judge.plan.Plan;
+import dev.pando.proof.judge.play.Worker.State;
+import java.time.Duration;
+import java.util.List;
+
+/// The code of a [Worker], which its four forms share. It runs in the worker's process.
+final class Callbacks {
+
+    private static final int JOB_MILLIS = 60_000;
+    private static final int JOB_STEPS_MAX = 100;
+
+    private final WorkerId id;
+    private final String name;
+    private final Instance instance;
+    private final World world;
+    private final Plan plan;
+
+    Callbacks(WorkerId id, Instance instance) {
+        this.id = id;
+        this.name = id.toString();
+        this.instance = instance;
+        this.world = instance.world;
+        this.plan = world.plan;
+    }
+
+    State init() {
+        List<Long> saved = world.table.getOrDefault(name, List.of());
+        start(false);
+        return new State(Self.pid().toString(), saved, List.of(), "x".repeat(1_000 * plan.get(Option.BALLAST)));
+    }
+
+    State restore(State state) {
+        if (instance.has(Phase.BROKEN)) {
+            world.record(new RestoreFailed(instance.at(), name));
+            throw new IllegalStateException("this build cannot restore");
+        }
+        start(true);
+        world.clients.follow(id, instance);
+        return state;
+    }
+
+    State export(State state) {
+        instance.work(name, plan.get(Option.EXPORT), 0);
+        return state;
+    }
+
+    void terminate(ExitReason reason, State state) {
+        instance.work(name, plan.get(Option.TERMINATE), 0);
+        if (plan.has(Option.SAVES) && !(plan.hasHandoff() && DistributedSupervisor.isMove(reason))) {
+            world.table.put(name, state.writes());
+        }
+    }
+
+    private void start(boolean isRestored) {
+        if (plan.has(Option.SESSION)) {
+            world.logIn(name);
+        }
+        instance.work(name, plan.get(Option.START), 0);
+        if ((plan.has(Option.TRAPS_EXITS) || plan.has(Option.SAVES))
+                && !(isRestored && plan.has(Option.TRAPS_ONLY_IN_INIT))) {
+            Self.trapExits(true);
+        }
+        setUpTraits();
+        List<String> rivals =
+                world.livingCopies(name).stream().map(Pid::toString).toList();
+        world.addCopy(name);
+        world.record(new Started(instance.at(), name, Self.pid().toString(), isRestored, rivals));
+    }
+
+    private void setUpTraits() {
+        Tree tree = instance.tree;
+        if (plan.has(Option.NAMED)) {
+            Self.register(tree.names(), name);
+        }
+        if (plan.has(Option.SUBSCRIBES) && id.isAmongFirst()) {
+            tree.channel().subscribe(Self.pid());
+            tree.channel().presence(String.class).track(name, name, Self.pid());
+            tree.groups().join(Worker.CHANNEL, Self.pid());
+        }
+        if (plan.has(Option.TIMER) && id.isAmongFirst()) {
+            Self.sendEvery(Duration.ofSeconds(1), new Worker.Tick());
+        }
+        if (plan.has(Option.SUBTREE)) {
+            Self.startLink(Supervisor.of(Strategy.ONE_FOR_ONE, Service.of("helper", () -> {})));
+        }
+        if (plan.has(Option.LINKS)) {
+            id.neighbour()
+                    .flatMap(other -> tree.supervisorOf(other).lookup(other.toString()))
+                    .ifPresent(Self::link);
+        }
+        if (id.role() == WorkerId.Role.JOB) {
+            Self.continueWith(new Worker.NextStep());
+        }
+    }
+
+    Step<State> handle(Worker.Message message, State state) {
+        return switch (message) {
+            case Worker.Write call -> reply(call, write(call.number(), call.cost(), state));
+            case Worker.WriteLater(long number, int cost) -> Step.noReply(write(number, cost, state));
+            case Worker.LongPoll poll ->
+                Step.noReply(write(poll.number(), 0, state).with(List.of(), List.of(Self.from(poll))));
+            case Worker.Read read -> Step.reply(read, state.writes(), state);
+            case Worker.Finish finish -> Step.stop(finish, true, ExitReason.normal(), state);
+            case Worker.NextStep next -> Step.noReply(step(next, state));
+            case Worker.BadRequest(String text) -> throw crash("too long: " + text);
+            case Worker.Tick _ when world.isOutage() -> throw crash("the device does not answer");
+            case Worker.Tick _ -> Step.noReply(state);
+            case Worker.Broadcast(long number) -> {
+                world.record(new Heard(instance.at(), name, number));
+                yield Step.noReply(state);
+            }
+        };
+    }
+
+    /// The effect comes first, like a charge whose provider then takes time to answer.
+    private State write(long number, int cost, State state) {
+        world.record(new Effect(instance.at(), name, number, Self.pid().toString(), state.origin()));
+        instance.work(name, cost, number);
+        At begun = instance.at();
+        if (plan.has(Option.CALLS_NEIGHBOUR)) {
+            id.neighbour().ifPresent(other -> world.clients.forward(instance, other));
+        }
+        if (plan.has(Option.CALLS_SERVICES)) {
+            Clients.attempt(instance.tree::callServices)
+                    .ifPresent(reason -> world.record(new ServiceFailed(instance.at(), name, reason.describe())));
+        }
+        if (world.now() > begun.millis()) {
+            world.record(new Busy(begun, name, world.now(), 0));
+        }
+        state.polls().forEach(poll -> poll.reply(true));
+        return state.with(List.of(number), List.of());
+    }
+
+    private Step<State> reply(Worker.Write call, State state) {
+        if (!plan.has(Option.LINKED_REPLY)) {
+            return Step.reply(call, true, state);
+        }
+        From<Boolean> caller = Self.from(call);
+        Self.spawnLink(() -> {
+            instance.work(name, plan.get(Option.LINKED_REPLY), call.number());
+            caller.reply(true);
+        });
+        return Step.noReply(state);
+    }
+
+    private State step(Worker.NextStep next, State state) {
+        int done = state.writes().size();
+        if (done >= Math.min(JOB_STEPS_MAX, JOB_MILLIS / plan.get(Option.STEPS))) {
+            return state;
+        }
+        Self.continueWith(next);
+        return write(-1L - done, plan.get(Option.STEPS), state);
+    }
+
+    private IllegalStateException crash(String message) {
+        world.record(new Threw(instance.at(), name));
+        return new IllegalStateException(message);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.pando.proof.judge.play;
+
+import dev.pando.core.Pid;
+import dev.pando.core.ProcessInfo;
+import dev.pando.observer.http.HealthProblem;
+import dev.pando.proof.judge.history.Event.Copies;
+import dev.pando.proof.judge.history.Event.FinalState;
+import dev.pando.proof.judge.history.Event.Health;
+import dev.pando.proof.judge.history.Event.Saved;
+import dev.pando.proof.judge.history.Event.Stuck;
+import dev.pando.proof.judge.history.Event.Surveyed;
+import dev.pando.proof.judge.plan.Option;
+import dev.pando.proof.judge.plan.Plan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// Looks at the settled cluster as an operator would, and reads the state of each worker.
+final class Survey {
+
+    /// A rebalancing tries a busy worker again after 30 s.
+    private static final Duration BALANCE_TIMEOUT = Duration.ofSeconds(40);
+
+    private final World world;
+    private final Plan plan;
+    private final boolean probesHealth;
+
+    Survey(World world, boolean probesHealth) {
+        this.world = world;
+        this.plan = world.plan;
+        this.probesHealth = probesHealth;
+    }
+
+    void awaitBalance() {
+        var _ = world.await(
+                () -> world.running(Instance::serves).stream().limit(1).allMatch(instance -> misplaced(instance) == 0),
+                BALANCE_TIMEOUT.plusMillis(plan.get(Option.REBALANCE)));
+    }
+
+    void inspect() {
+        List<Instance> instances = world.running(Instance::stays);
+        world.clients.lasting.forEach(id -> countCopies(id, true, instances));
+        world.clients.ended.forEach(id -> countCopies(id, false, instances));
+        for (Instance instance : instances) {
+            Map<Pid, Integer> mailboxes = instance.node.processes().stream()
+                    .collect(Collectors.toMap(ProcessInfo::pid, ProcessInfo::waiting));
+            int queued = world.clients.lasting.stream()
+                    .flatMap(id -> world.livingCopies(id.toString()).stream())
+                    .mapToInt(pid -> mailboxes.getOrDefault(pid, 0))
+                    .sum();
+            world.record(
+                    new Surveyed(instance.at(), instance.tree.cluster.nodes().size() + 1, queued, misplaced(instance)));
+            instance.countLostStates();
+            probeHealth(instance);
+        }
+    }
+
+    void readStates() {
+        for (WorkerId id : world.clients.lasting) {
+            world.clients.serve(on -> Clients.attempt(() -> {
+                        List<Long> writes = on.tree.call(id, new Worker.Read(), Clients.LONG_TIMEOUT);
+                        world.record(new FinalState(on.at(), id.toString(), writes));
+                    })
+                    .ifPresent(
+                            reason -> world.record(new Stuck(on.at(), id + " does not answer: " + reason.describe()))));
+        }
+    }
+
+    void readTable() {
+        if (plan.has(Option.SAVES)) {
+            world.clients.lasting.stream()
+                    .map(WorkerId::toString)
+                    .forEach(id ->
+                            world.record(new Saved(world.outside(), id, world.table.getOrDefault(id, List.of()))));
+        }
+    }
+
+    void probeHealth(Instance instance) {
+        if (probesHealth) {
+            List<HealthProblem> problems = world.simulation.call(instance.node, instance.health::problems);
+            world.record(new Health(
+                    instance.at(), problems.stream().map(HealthProblem::check).toList()));
+        }
+    }
+
+    /// Only a consistent hash gives each worker one right place.
+    private int misplaced(Instance instance) {
+        if (!plan.has(Option.REBALANCE) || plan.has(Option.BOUNDED_LOAD) || plan.has(Option.RANDOM_PLACEMENT)) {
+            return 0;
+        }
+        return world.simulation.call(
+                instance.node,
+                () -> instance.tree.supervisors.stream()
+                        .mapToInt(supervisor -> supervisor.misplaced(Clients.LONG_TIMEOUT))
+                        .sum());
+    }
+
+    private void countCopies(WorkerId id, boolean isExpected, List<Instance> instances) {
+        List<Pid> copies = world.livingCopies(id.toString());
+        List<String> disagreements = instances.stream()
+                .flatMap(instance -> disagreements(
+                                instance.tree, id, copies.stream().findFirst())
+                        .stream()
+                        .map(part -> part + " of " + instance.id))
+                .toList();
+        world.record(new Copies(world.outside(), id.toString(), copies.size(), isExpected, disagreements));
+    }
+
+    private List<String> disagreements(Tree tree, WorkerId id, Optional<Pid> copy) {
+        List<String> parts = new ArrayList<>();
+        if (!tree.supervisorOf(id).lookup(id.toString()).equals(copy)) {
+            parts.add("supervisor");
+        }
+        if (plan.has(Option.NAMED) && !tree.names().lookup(id.toString()).equals(copy)) {
+            parts.add("registry");
+        }
+        if (plan.has(Option.SUBSCRIBES) && id.isAmongFirst() && copy.isPresent()) {
+            if (!tree.groups().members(Worker.CHANNEL).contains(copy.get())) {
+                parts.add("group");
+            }
+            if (tree.channel().presence(String.class).values(id.toString()).size() != 1) {
+                parts.add("presence");
+            }
+        }
+        return parts;
+    }
+}

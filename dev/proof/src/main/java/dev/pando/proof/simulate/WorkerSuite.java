@@ -1,0 +1,142 @@
+package dev.pando.proof.simulate;
+
+import dev.pando.cli.UsageException;
+import dev.pando.proof.judge.Finding;
+import dev.pando.proof.judge.Release;
+import dev.pando.proof.judge.Search;
+import dev.pando.proof.judge.check.Outcome;
+import dev.pando.proof.judge.check.Rule;
+import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Plan;
+import dev.pando.proof.judge.play.Run;
+import dev.pando.testkit.Simulation;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// `pando simulate --suite workers`, with its options. Unlike the other suites it goes on after a finding, and reports
+/// all of them.
+final class WorkerSuite implements AutoCloseable {
+
+    @Option(
+            names = "--baseline",
+            paramLabel = "FOLDER",
+            description =
+                    "Also plays the plans of --suite workers on the jars of another release, 0.6 or later, and reports"
+                            + " regressions.")
+    @Nullable
+    Path baselineFolder;
+
+    @Option(
+            names = "--jars",
+            paramLabel = "FOLDER",
+            description = "Judges the jars of a release with --suite workers, instead of this build.")
+    @Nullable
+    Path jars;
+
+    @Option(
+            names = "--plan",
+            paramLabel = "LINE",
+            description = "Replays one plan of --suite workers. With --verbose it prints the history.")
+    @Nullable
+    String line;
+
+    private final List<Search.Report> reports = new CopyOnWriteArrayList<>();
+    private Release subject = Release.today();
+    private Optional<Release> baseline = Optional.empty();
+    private Search search = new Search(subject, baseline, List.of());
+
+    boolean hasOptions() {
+        return baselineFolder != null || jars != null || line != null;
+    }
+
+    Optional<Plan> plan() {
+        try {
+            return Optional.ofNullable(line).map(Plan::parse);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--plan: " + e.getMessage());
+        }
+    }
+
+    void open() throws IOException {
+        if (jars != null) {
+            subject = release("--jars", jars);
+        }
+        if (baselineFolder != null) {
+            baseline = Optional.of(release("--baseline", baselineFolder));
+        }
+        search = new Search(subject, baseline, jars == null ? Finding.known() : List.of());
+    }
+
+    private static Release release(String option, Path folder) throws IOException {
+        try {
+            return Release.in(folder);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(option + ": " + e.getMessage());
+        }
+    }
+
+    /// Thread-safe.
+    ///
+    /// @param verbose gets the history
+    /// @param progress gets each finding at once, because a search can take hours
+    void run(Trial trial, Optional<PrintWriter> verbose, PrintWriter progress) {
+        try (Simulation simulation = trial.simulation()) {
+            Plan drawn = plan().orElseGet(() -> Plan.draw(simulation.seed()));
+            Plan plan = trial.faults() == 0 ? drawn.withoutFaults() : drawn;
+            Outcome outcome = jars == null ? playHere(plan, simulation, verbose) : subject.play(plan);
+            for (Search.Report report : line == null ? search.examine(plan, outcome) : search.replay(plan, outcome)) {
+                reports.add(report);
+                progress.println("found " + report.finding());
+                progress.flush();
+            }
+        }
+    }
+
+    private static Outcome playHere(Plan plan, Simulation simulation, Optional<PrintWriter> verbose) {
+        History history = Run.play(plan, simulation, true);
+        verbose.ifPresent(out -> {
+            out.println(plan);
+            history.events().forEach(out::println);
+            out.flush();
+        });
+        return Outcome.of(plan, history);
+    }
+
+    /// A line for each known fault that has occurred.
+    List<String> knownFaults() {
+        return Finding.known().stream()
+                .filter(known -> search.cases(known) > 0)
+                .map(known -> "known fault, in " + search.cases(known) + " plans: " + known)
+                .toList();
+    }
+
+    Optional<SimulationReport.Failure> failure() {
+        return reports.stream()
+                .findFirst()
+                .map(first -> new SimulationReport.Failure(
+                        "workers",
+                        first.drawn(),
+                        reports.stream().map(WorkerSuite::describe).collect(Collectors.joining("\n")),
+                        "./pando simulate --plan '" + first.finding().plan() + "'"
+                                + (jars == null ? "" : " --jars '" + jars + "'")
+                                + (baselineFolder == null ? "" : " --baseline '" + baselineFolder + "'")));
+    }
+
+    private static String describe(Search.Report report) {
+        Rule rule = report.finding().rule();
+        return report.finding() + "\n    guarantee: " + rule.guarantee() + "\n    " + report.evidence();
+    }
+
+    @Override
+    public void close() {
+        subject.close();
+        baseline.ifPresent(Release::close);
+    }
+}

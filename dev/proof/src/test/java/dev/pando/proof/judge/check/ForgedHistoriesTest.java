@@ -1,0 +1,249 @@
+package dev.pando.proof.judge.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.proof.judge.history.Event;
+import dev.pando.proof.judge.history.Event.At;
+import dev.pando.proof.judge.history.Event.Backlog;
+import dev.pando.proof.judge.history.Event.Busy;
+import dev.pando.proof.judge.history.Event.Confirmed;
+import dev.pando.proof.judge.history.Event.Copies;
+import dev.pando.proof.judge.history.Event.Counted;
+import dev.pando.proof.judge.history.Event.Effect;
+import dev.pando.proof.judge.history.Event.Ended;
+import dev.pando.proof.judge.history.Event.Failed;
+import dev.pando.proof.judge.history.Event.Failure;
+import dev.pando.proof.judge.history.Event.FinalState;
+import dev.pando.proof.judge.history.Event.Health;
+import dev.pando.proof.judge.history.Event.Heard;
+import dev.pando.proof.judge.history.Event.Performed;
+import dev.pando.proof.judge.history.Event.Phase;
+import dev.pando.proof.judge.history.Event.Published;
+import dev.pando.proof.judge.history.Event.Reached;
+import dev.pando.proof.judge.history.Event.RestoreFailed;
+import dev.pando.proof.judge.history.Event.Saved;
+import dev.pando.proof.judge.history.Event.SecondSingleton;
+import dev.pando.proof.judge.history.Event.Sent;
+import dev.pando.proof.judge.history.Event.ServiceFailed;
+import dev.pando.proof.judge.history.Event.Started;
+import dev.pando.proof.judge.history.Event.Stuck;
+import dev.pando.proof.judge.history.Event.Surveyed;
+import dev.pando.proof.judge.history.Event.TerminateFailed;
+import dev.pando.proof.judge.history.Event.Threw;
+import dev.pando.proof.judge.history.Event.Via;
+import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Action;
+import dev.pando.proof.judge.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The judge notices each harm in a forged history, and accepts an excuse only where it applies.
+///
+/// The worker of each history confirms one write on `n1`, and the survey takes place after 200 s.
+final class ForgedHistoriesTest {
+
+    private static final String ID = "steady0";
+    private static final int END = 200_000;
+    private static final Sent CALL = new Sent(on(2, 60_000), ID, 2, Via.CALL, 100, 5_000);
+    private static final Failed TIMEOUT = new Failed(on(2, 65_000), ID, CALL, Failure.TIMEOUT, "");
+    private static final Event KEPT = new FinalState(on(2, END), ID, List.of(1L));
+    private static final Event GONE = new FinalState(on(2, END), ID, List.of());
+    private static final Event RESET = new Started(on(2, 61_000), ID, "second", false, List.of());
+    private static final Event COUNTED = new Counted(on(2, END), 1);
+    private static final Event SIGNAL = new Reached(on(1, 60_000), Phase.SIGNALLED);
+    private static final Event EXIT = new Reached(on(1, 61_000), Phase.EXITED);
+
+    private record Forgery(Rule rule, String options, List<Event> events) {
+
+        Forgery(Rule rule, String options, Event... events) {
+            this(rule, options, List.of(events));
+        }
+
+        Outcome outcome() {
+            List<Event> all = new ArrayList<>();
+            for (int node = 1; node <= 3; node++) {
+                for (Phase phase : List.of(Phase.BOOTED, Phase.CONNECTED, Phase.READY)) {
+                    all.add(new Reached(on(node, 0), phase));
+                }
+            }
+            all.add(new Sent(on(1, 5_000), ID, 1, Via.CALL, 0, 5_000));
+            all.add(new Started(on(1, 5_000), ID, "first", false, List.of()));
+            all.add(effect(1, 5_000));
+            all.add(new Confirmed(on(1, 5_000), ID, 1));
+            all.addAll(events);
+            if (events.stream().noneMatch(Surveyed.class::isInstance)) {
+                all.add(new Surveyed(on(2, END), 1, 0, 0));
+            }
+            return Outcome.of(Plan.parse(options), new History(all));
+        }
+    }
+
+    private static At on(int node, int millis) {
+        return new At(millis, "n" + node + "." + node);
+    }
+
+    private static Event effect(long write, int millis) {
+        return new Effect(on(1, millis), ID, write, "first", "first");
+    }
+
+    private static Event cast(long write, int millis) {
+        return new Sent(on(2, millis), ID, write, Via.CAST, 0, 0);
+    }
+
+    private static Event fault(Action.Verb verb, int node, int millis) {
+        return new Performed(on(node, millis), new Action(verb, "n" + node, 9_000), 0);
+    }
+
+    private static Event copies(int count, String... disagreements) {
+        return new Copies(on(2, END), ID, count, true, List.of(disagreements));
+    }
+
+    private static Event published(long number) {
+        return new Published(on(2, 60_000), number, false);
+    }
+
+    private static Event heard(long number) {
+        return new Heard(on(1, 60_001), ID, number);
+    }
+
+    private static List<Event> brokenBuildWithoutHalt() {
+        List<Event> events = new ArrayList<>(List.of(new Health(on(3, 70_000), List.of())));
+        for (String id : List.of("steady1", "steady2", "steady3")) {
+            events.add(new RestoreFailed(on(3, 60_000), id));
+            events.add(new Started(on(2, 60_010), id, id, true, List.of()));
+        }
+        return events;
+    }
+
+    static Stream<Forgery> violations() {
+        Event bystanderCut = fault(Action.Verb.PARTITION, 3, 50_000);
+        return Stream.of(
+                new Forgery(Rule.EFFECT_TWICE, "plain", SIGNAL, effect(1, 60_500), EXIT),
+                new Forgery(
+                        Rule.EFFECT_TWICE, "durable", bystanderCut, new FinalState(on(2, END), ID, List.of(1L, 1L))),
+                new Forgery(Rule.LOST_WRITE, "handler=1000", SIGNAL, EXIT, RESET, GONE, COUNTED),
+                new Forgery(Rule.LOST_WRITE, "", fault(Action.Verb.CRASH, 3, 60_000), RESET, GONE, COUNTED),
+                new Forgery(Rule.LOST_DURABLE_WRITE, "durable", fault(Action.Verb.CRASH, 1, 60_000), GONE),
+                new Forgery(Rule.UNSAVED_WRITE, "plain saves", SIGNAL, EXIT, RESET, GONE),
+                new Forgery(Rule.UNSAVED_WRITE, "plain collects", SIGNAL, EXIT, RESET, GONE),
+                new Forgery(Rule.UNSAVED_WRITE, "saves", SIGNAL, EXIT, KEPT, new Saved(on(2, END), ID, List.of())),
+                new Forgery(
+                        Rule.UNMERGED_WRITE, "merges", fault(Action.Verb.PARTITION, 1, 50_000), RESET, GONE, COUNTED),
+                new Forgery(Rule.WRONG_SURVIVOR, "", bystanderCut, RESET, GONE, COUNTED),
+                new Forgery(Rule.MISCOUNTED_LOSS, "", fault(Action.Verb.CRASH, 1, 60_000), RESET, GONE),
+                new Forgery(Rule.MISCOUNTED_LOSS, "", KEPT, COUNTED),
+                new Forgery(
+                        Rule.WRONG_HEALTH,
+                        "",
+                        fault(Action.Verb.CRASH, 1, 60_000),
+                        RESET,
+                        GONE,
+                        COUNTED,
+                        new Health(on(2, END), List.of())),
+                new Forgery(Rule.WRONG_HEALTH, "", new Health(on(2, END), List.of("carts.workers-down"))),
+                new Forgery(Rule.FAILED_CALL, "", CALL, TIMEOUT),
+                new Forgery(Rule.FAILED_CALL, "", fault(Action.Verb.PAUSE, 1, 6_000), CALL, TIMEOUT),
+                new Forgery(Rule.FAILED_CALL, "", new ServiceFailed(on(1, 60_000), ID, "")),
+                new Forgery(Rule.REFUSED_CALL, "", CALL, new Failed(on(2, 61_000), ID, CALL, Failure.REFUSED, "")),
+                new Forgery(Rule.FAILED_TERMINATE, "", new TerminateFailed(on(2, 60_000), ID, 59_000, "")),
+                new Forgery(Rule.LOST_CAST, "", cast(2, 60_000)),
+                new Forgery(
+                        Rule.CAST_ORDER, "", cast(2, 60_000), cast(4, 60_001), effect(4, 60_002), effect(2, 60_003)),
+                new Forgery(Rule.MISSED_BROADCAST, "", published(2), published(3), heard(3)),
+                new Forgery(Rule.MISSED_BROADCAST, "", published(2), heard(2), heard(2)),
+                new Forgery(Rule.MISSED_BROADCAST, "", published(2), published(3), heard(3), heard(2)),
+                new Forgery(
+                        Rule.ENDED_WORKER_RUNS,
+                        "",
+                        bystanderCut,
+                        new Ended(on(2, 51_000), ID, 50_990, false),
+                        copies(1)),
+                new Forgery(
+                        Rule.STARTED_TWICE,
+                        "",
+                        new Started(on(2, 5_001), ID, "second", false, List.of("first")),
+                        new Effect(on(2, 5_001), ID, 2, "second", "second")),
+                new Forgery(Rule.STARTED_TWICE, "", new SecondSingleton(on(2, 60_000))),
+                new Forgery(Rule.NEEDLESS_RESTART, "plain", new Started(on(1, 60_000), ID, "second", false, List.of())),
+                new Forgery(Rule.NOT_CONVERGED, "", copies(0)),
+                new Forgery(Rule.NOT_CONVERGED, "", bystanderCut, copies(2)),
+                new Forgery(Rule.NOT_CONVERGED, "", copies(1, "registry of n2.2")),
+                new Forgery(Rule.NOT_CONVERGED, "", new Surveyed(on(2, END), 2, 0, 0)),
+                new Forgery(Rule.NOT_CONVERGED, "", new Stuck(on(2, END), "")),
+                new Forgery(Rule.UNBALANCED, "", new Surveyed(on(2, END), 1, 0, 1)),
+                new Forgery(Rule.BROKEN_BUILD_READY, "", brokenBuildWithoutHalt()),
+                new Forgery(Rule.QUEUED_MESSAGES, "", new Surveyed(on(2, END), 1, 500, 0)),
+                new Forgery(Rule.QUEUED_MESSAGES, "", new Backlog(on(2, 0), 0, 20), new Backlog(on(2, 60_000), 99, 20)),
+                new Forgery(Rule.SLOW_STOP, "", SIGNAL, new Reached(on(1, 80_000), Phase.EXITED)));
+    }
+
+    static Stream<Arguments> excused() {
+        return Stream.of(
+                Arguments.of(
+                        Excuse.CRASH,
+                        new Forgery(Rule.LOST_WRITE, "", fault(Action.Verb.CRASH, 1, 60_000), RESET, GONE, COUNTED)),
+                Arguments.of(Excuse.CRASH, new Forgery(Rule.LOST_WRITE, "", new Threw(on(1, 60_000), ID), RESET, GONE)),
+                Arguments.of(
+                        Excuse.DEADLINE,
+                        new Forgery(Rule.LOST_WRITE, "handler=25000", SIGNAL, EXIT, RESET, GONE, COUNTED)),
+                Arguments.of(Excuse.PASSIVATION, new Forgery(Rule.LOST_WRITE, "passivates=1000", RESET, GONE)),
+                Arguments.of(
+                        Excuse.LOSING_COPY,
+                        new Forgery(
+                                Rule.WRONG_SURVIVOR,
+                                "",
+                                fault(Action.Verb.PARTITION, 1, 50_000),
+                                RESET,
+                                GONE,
+                                COUNTED)),
+                Arguments.of(
+                        Excuse.PARTITION,
+                        new Forgery(Rule.FAILED_CALL, "", fault(Action.Verb.PAUSE, 1, 59_000), CALL, TIMEOUT)),
+                Arguments.of(
+                        Excuse.OVERLOAD,
+                        new Forgery(Rule.FAILED_CALL, "", new Busy(on(1, 59_000), ID, 66_000, 3), CALL, TIMEOUT)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("violations")
+    void aForgedHistoryViolatesExactlyItsRule(Forgery forgery) {
+        assertThat(forgery.outcome().violatedRules()).containsExactly(forgery.rule());
+    }
+
+    @Test
+    void eachRuleHasAForgery() {
+        assertThat(violations().map(Forgery::rule)).contains(Rule.values());
+    }
+
+    @ParameterizedTest
+    @MethodSource("excused")
+    void anExcusedHarmIsNoViolationButCanBeARegression(Excuse excuse, Forgery forgery) {
+        Outcome outcome = forgery.outcome();
+
+        assertThat(outcome.harms()).extracting(Harm::excuse).containsExactly(Optional.of(excuse));
+        assertThat(outcome.isWorseThan(Outcome.HARMLESS, forgery.rule())).isTrue();
+        assertThat(outcome.isWorseThan(outcome, forgery.rule())).isFalse();
+    }
+
+    @Test
+    void timeThatFinishesWorkIsNoRegression() {
+        var work = new Busy(on(1, 60_000), ID, 75_000, 1);
+
+        assertThat(new Forgery(
+                                Rule.SLOW_STOP,
+                                "",
+                                SIGNAL,
+                                work,
+                                new Reached(on(1, 75_000), Phase.EXITED),
+                                KEPT,
+                                copies(1))
+                        .outcome())
+                .isEqualTo(Outcome.HARMLESS);
+    }
+}
