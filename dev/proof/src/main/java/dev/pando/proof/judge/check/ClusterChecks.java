@@ -118,19 +118,18 @@ final class ClusterChecks {
     }
 
     private Stream<Harm> nodes() {
+        Optional<Excuse> slowMove = Excuse.SLOW_MOVE.when(
+                plan.has(Option.REBALANCE) && circumstances.moveMillis() > Circumstances.HAND_OVER_MILLIS);
         long count = history.all(Surveyed.class).count();
         return history.all(Surveyed.class).mapMulti((node, harms) -> {
             if (node.members() != count || history.timeOf(node.instance(), Phase.READY) > node.millis()) {
                 harms.accept(Harm.of(Rule.NOT_CONVERGED, node));
             }
             if (node.queued() > 0) {
-                harms.accept(Harm.of(Rule.QUEUED_MESSAGES, node));
+                harms.accept(Harm.of(Rule.QUEUED_MESSAGES, node, slowMove));
             }
             if (node.misplaced() > 0) {
-                harms.accept(Harm.of(
-                        Rule.UNBALANCED,
-                        node,
-                        Excuse.SLOW_MOVE.when(circumstances.moveMillis() > Circumstances.HAND_OVER_MILLIS)));
+                harms.accept(Harm.of(Rule.UNBALANCED, node, slowMove));
             }
         });
     }

@@ -23,6 +23,9 @@ import java.util.function.Predicate;
 /// Everything outside of the nodes: the clock, the history, a database, and the providers that workers use.
 final class World {
 
+    /// Callbacks that go on for this long after the last write no longer keep a run from ending.
+    private static final int CALLBACKS_MILLIS_MAX = 300_000;
+
     private record Copy(Instance instance, Pid pid) {
         boolean isAlive() {
             return !instance.has(Phase.EXITED) && instance.node.isAlive(pid);
@@ -41,6 +44,7 @@ final class World {
     private final Map<String, List<Copy>> copies = new TreeMap<>();
     private final Map<String, Copy> sessions = new TreeMap<>();
     private double busyUntil;
+    private double lastWrite;
     private double outageUntil;
 
     World(Plan plan, Simulation simulation) {
@@ -60,7 +64,9 @@ final class World {
 
     void record(Event event) {
         events.add(event);
-        if (event instanceof Busy busy) {
+        // A rebalancing retries a move for ever if its callbacks outlast the hand-over.
+        if (event instanceof Busy busy && (busy.write() != 0 || now() < lastWrite + CALLBACKS_MILLIS_MAX)) {
+            lastWrite = busy.write() != 0 ? busy.until() : lastWrite;
             busyUntil = Math.max(busyUntil, busy.until());
         }
     }
