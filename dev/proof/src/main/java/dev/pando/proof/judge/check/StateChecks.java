@@ -16,6 +16,7 @@ import dev.pando.proof.judge.history.History;
 import dev.pando.proof.judge.plan.Action;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -140,18 +141,18 @@ final class StateChecks {
                                     .or(this::raceOfStarts)))
                     .filter(_ -> !keepsNothing() || isCollectable(effect));
         }
-        Optional<Fault> fault = circumstances.faults.stream()
-                .filter(one -> effect.millis() < one.withRecovery().to() + circumstances.moveMillis())
-                .findFirst();
-        if (fault.isEmpty() || fault.get().isCrash()) {
-            return Optional.of(Harm.of(
-                    Rule.LOST_WRITE,
-                    effect,
-                    excuse.or(() -> Excuse.CRASH.when(
-                            fault.filter(crash -> wasOnVictim(crash) || !isOlderThan(crash) || hasSecondStart())
-                                    .isPresent()))));
-        }
-        return Optional.of(lossInPartition(effect, fault.get(), excuse));
+        // One fault that excuses the loss is enough.
+        return circumstances.faults.stream()
+                .filter(fault -> effect.millis() < fault.withRecovery().to() + circumstances.moveMillis())
+                .map(fault ->
+                        fault.isCrash() ? lossInCrash(effect, fault, excuse) : lossInPartition(effect, fault, excuse))
+                .max(Comparator.comparing(harm -> harm.excuse().isPresent()))
+                .or(() -> Optional.of(Harm.of(Rule.LOST_WRITE, effect, excuse)));
+    }
+
+    private Harm lossInCrash(Effect effect, Fault crash, Optional<Excuse> common) {
+        boolean isAffected = wasOnVictim(crash) || !isOlderThan(crash) || hasSecondStart();
+        return Harm.of(Rule.LOST_WRITE, effect, common.or(() -> Excuse.CRASH.when(isAffected)));
     }
 
     private Harm lossInPartition(Effect effect, Fault fault, Optional<Excuse> common) {

@@ -35,13 +35,13 @@ public enum Option {
     PLAIN(25),
     /// The workers are durable servers.
     DURABLE(12),
-    MERGES(45),
+    MERGES(60),
     TRAPS_EXITS(20),
     /// A worker traps exits, saves its state in `terminate`, and loads it in `init`.
     SAVES(20),
     /// `restore` does not call `trapExits` again.
     TRAPS_ONLY_IN_INIT(25),
-    NAMED(30),
+    NAMED(40),
     /// Some workers subscribe to a topic, track their presence, and join a group.
     SUBSCRIBES(15),
     /// A worker starts a linked supervisor with a child.
@@ -80,7 +80,7 @@ public enum Option {
     MIXED_HANDLER(25, Option::time),
     /// Of `init` and `restore`.
     START(45, Option::time),
-    EXPORT(25, Option::time),
+    EXPORT(45, Option::time),
     TERMINATE(15, Option::time),
 
     // ---- the tree
@@ -92,7 +92,7 @@ public enum Option {
     /// A child waits up to this long for the node's open requests as it stops, like a web server.
     FINISHES_REQUESTS(40, Option::timeout),
     /// A child saves the states of the node's workers as it stops.
-    COLLECTS(20),
+    COLLECTS(30),
     /// A child casts to workers from its `init` to its `terminate`.
     FEED(15),
     /// A child takes this long for each message of a topic that has an explicit `backlogMax`.
@@ -118,7 +118,7 @@ public enum Option {
     LOAD(40, between(10, 200)),
     /// Half of the requests go to new workers.
     NEW_IDS(40),
-    /// Several nodes call a new worker at once.
+    /// Several nodes call a few new workers at once.
     RUSH(25),
     CASTS(40),
     /// Calls have idempotency keys, and clients repeat some of them.

@@ -26,9 +26,13 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
 
     public static Plan draw(long seed) {
         var random = new SplittableRandom(seed);
+        long base = random.nextLong();
         SortedMap<Option, Integer> drawn = new TreeMap<>();
         for (Option option : Option.values()) {
-            drawn.put(option, option.draw(random));
+            // Each option has a stream of its own, so that a new option changes no other.
+            drawn.put(
+                    option,
+                    option.draw(new SplittableRandom(base + option.name().hashCode())));
         }
         Plan plan = new Plan(seed, drawn, List.of());
         for (Option option : Option.values()) {

@@ -27,7 +27,7 @@ import java.util.List;
 final class Callbacks {
 
     private static final int JOB_MILLIS = 60_000;
-    private static final int JOB_STEPS_MAX = 100;
+    private static final int JOB_STEPS_MAX = 300;
 
     private final WorkerId id;
     private final String name;

@@ -40,6 +40,8 @@ final class Clients {
     private static final int ENDING_WORKERS = 8;
     private static final int JOBS = 4;
     private static final int FRESH_WORKERS_MAX = 40;
+    private static final int RUSH_WORKERS = 6;
+    private static final int RUSH_MILLIS = 5;
     private static final int BURST_MILLIS = 8_000;
     // These bound the requests after each action, and with them the real time of a run.
     private static final int BURST_REQUESTS = 16;
@@ -215,7 +217,7 @@ final class Clients {
         } else if (plan.has(Option.THROWS) && oneIn(30)) {
             sendBadRequest(on, any(lasting));
         } else if (lasting.size() < plan.get(Option.WORKERS) + FRESH_WORKERS_MAX
-                && ((plan.has(Option.NEW_IDS) && oneIn(2)) || (plan.has(Option.RUSH) && oneIn(4)))) {
+                && ((plan.has(Option.NEW_IDS) && oneIn(2)) || (plan.has(Option.RUSH) && oneIn(8)))) {
             callNewWorker(on);
         } else {
             write(on, any(lasting));
@@ -223,12 +225,18 @@ final class Clients {
     }
 
     void callNewWorker(Instance on) {
-        var id = new WorkerId(Role.FRESH, lasting.size());
-        lasting.add(id);
-        for (int i = 0; i < 3 && plan.has(Option.RUSH); i++) {
-            after(random.nextDouble(2), () -> serve(other -> write(other, id)));
+        for (int i = 0; i < RUSH_WORKERS && plan.has(Option.RUSH); i++) {
+            WorkerId id = newId();
+            double delay = random.nextDouble(RUSH_MILLIS);
+            world.running(Instance::serves)
+                    .forEach(instance -> after(delay, () -> serve(instance, other -> write(other, id))));
         }
-        write(on, id);
+        write(on, newId());
+    }
+
+    private WorkerId newId() {
+        lasting.add(new WorkerId(Role.FRESH, lasting.size()));
+        return lasting.getLast();
     }
 
     private void write(Instance on, WorkerId id) {

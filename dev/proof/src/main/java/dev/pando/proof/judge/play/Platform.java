@@ -200,13 +200,20 @@ final class Platform {
     private static void undrain(Instance instance) {
         instance.node.spawn(() -> {
             for (DistributedSupervisor supervisor : instance.tree.supervisors) {
-                while (Clients.attempt(() -> supervisor.undrain(OPERATOR_TIMEOUT))
-                        .isPresent()) {
+                while (!tryUndrain(supervisor)) {
                     Self.sleep(Duration.ofSeconds(1));
                 }
             }
             instance.reach(Phase.UNDRAINED);
         });
+    }
+
+    private static boolean tryUndrain(DistributedSupervisor supervisor) {
+        try {
+            return Clients.attempt(() -> supervisor.undrain(OPERATOR_TIMEOUT)).isEmpty();
+        } catch (IllegalStateException stillMoving) {
+            return false;
+        }
     }
 
     private static void moveTo(Instance target) {
