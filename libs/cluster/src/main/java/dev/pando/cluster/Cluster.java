@@ -18,6 +18,7 @@ import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Supervisable;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.Feature;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -350,7 +351,9 @@ public final class Cluster implements Supervisable {
     ///
     /// @return `false` when the time is up
     public boolean awaitMembers(int count, Duration timeout) {
-        return sessions.connector().awaitNodes(count - 1, timeout);
+        boolean areThere = sessions.connector().awaitNodes(count - 1, timeout);
+        NodeLifecycle.of(node()).join().markMembersAwaited();
+        return areThere;
     }
 
     /// The node that installs the engine's views, as this node sees it. That is usually the oldest member, but a

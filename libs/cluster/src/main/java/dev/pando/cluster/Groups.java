@@ -29,6 +29,7 @@ import dev.pando.core.Step;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import dev.pando.core.wire.Payload;
 import java.time.Duration;
 import java.util.Collection;
@@ -316,7 +317,7 @@ public final class Groups implements Supervisable {
     }
 
     /// The process that replicates this node's members and applies the updates of other nodes.
-    private record Server(Groups groups) implements GenServer<GroupProtocol, GroupSynchronizer> {
+    private record Server(Groups groups) implements GenServer<GroupProtocol, GroupSynchronizer>, Infrastructure {
         @Override
         public GroupSynchronizer init() {
             // Otherwise a graceful shutdown would not run `terminate`.

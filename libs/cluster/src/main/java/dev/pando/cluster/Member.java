@@ -78,6 +78,7 @@ record Member(Cluster cluster, Sessions sessions, Admission admission, Supplier<
     public Engine init() {
         Self.trapExits(true);
         NodeLifecycle lifecycle = NodeLifecycle.of(Self.node());
+        lifecycle.join().forgetSearches();
         announceStart(lifecycle.join());
         Engine engine = join();
         holdForHandshakes(lifecycle.join());

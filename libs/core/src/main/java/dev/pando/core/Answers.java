@@ -1,6 +1,7 @@
 package dev.pando.core;
 
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import java.time.Duration;
@@ -18,6 +19,9 @@ final class Answers {
     /// How long a server that has moved keeps the answers of its predecessor for retries. The time is fixed,
     /// because an [Exported] does not carry the callers' deadlines.
     private static final Duration RETENTION_AFTER_MOVE = Duration.ofMinutes(1);
+
+    /// Beyond this size, older answers move without their values, because they cost a drain memory and time.
+    private static final int PACKED_BYTES_MAX = 16 << 20;
 
     /// The failure of a call whose deferred reply was still due when its server moved. No router retries it.
     static final ExitReason ABANDONED = ExitReason.Other.of(
@@ -155,8 +159,16 @@ final class Answers {
         return false;
     }
 
+    /// The entries for which [#areOwed] holds.
+    List<ReplyCache.Entry> owed() {
+        long now = now();
+        return cache.entries().stream()
+                .filter(entry -> entry.isOpen() && entry.request.mayComeAgain(now))
+                .toList();
+    }
+
     /// Whether the caller of a request may still be waiting for its answer.
-    boolean isAwaited(Ref id) {
+    private boolean isAwaited(Ref id) {
         ReplyCache.Entry entry = cache.get(id);
         return entry != null && entry.request.mayComeAgain(now());
     }
@@ -186,7 +198,40 @@ final class Answers {
         return answered;
     }
 
-    void restore(List<Exported.Answered> answered) {
+    /// The result of [#export], serialized.
+    List<PackedState.Answer> pack() {
+        List<Exported.Answered> kept = export();
+        if (kept.isEmpty()) {
+            return List.of();
+        }
+        List<PackedState.Answer> packed = new ArrayList<>();
+        long bytes = 0;
+        for (Exported.Answered one : kept.reversed()) {
+            boolean keepsValue = bytes < PACKED_BYTES_MAX || isAwaited(one.request());
+            packed.add(keepsValue ? PackedState.Answer.of(self.node, one) : PackedState.Answer.dropped(one.request()));
+            bytes += packed.getLast().value().length;
+        }
+        return List.copyOf(packed.reversed());
+    }
+
+    /// Takes over the answers of a predecessor, or of a second copy.
+    void inherit(Exported exported) {
+        if (exported.state().value() instanceof PackedState packed) {
+            restore(packed.unpackAnswers(self.node));
+            packed.lateReplies().forEach(this::reopen);
+        } else {
+            restore(exported.answers());
+        }
+    }
+
+    private void reopen(Ref id, Pid relay) {
+        ReplyCache.Entry entry = cache.get(id);
+        if (entry != null && entry.answer instanceof ReplySlot.Failure) {
+            entry.answer = LateReplies.await(self, id, relay);
+        }
+    }
+
+    private void restore(List<Exported.Answered> answered) {
         long until = self.node.deadline(RETENTION_AFTER_MOVE);
         for (Exported.Answered one : answered) {
             if (cache.get(one.request()) == null) {

@@ -12,7 +12,7 @@ import java.time.Duration;
 /// ```
 ///
 /// SIGTERM, SIGINT and SIGHUP stop the tree, as do [#stop(Node)] and `System.exit` from outside the tree. The node
-/// first hands all its workers over, in at most four fifths of the deadline. Then the child that was
+/// first hands its workers over, and waits at most four fifths of the deadline for that. Then the child that was
 /// started last stops first, each within its own shutdown timeout. Processes that still run at the deadline are
 /// killed and named in the log. A second signal kills them at once.
 ///
@@ -49,6 +49,8 @@ public record Application(
     /// of a `SupervisorOptions.drain` above 20 seconds.
     public static final Duration DEADLINE = Duration.ofSeconds(25);
 
+    private static final ProcessBody NOTHING = () -> {};
+
     public Application {
         requireNonNull(node, "node");
         requireNonNull(tree, "tree");
@@ -62,7 +64,7 @@ public record Application(
 
     /// A tree for a node, with 25 seconds to stop.
     public static Application of(Node node, Supervisor tree) {
-        return new Application(node, tree, DEADLINE, () -> {}, () -> {});
+        return new Application(node, tree, DEADLINE, NOTHING, NOTHING);
     }
 
     public Application deadline(Duration deadline) {
@@ -78,6 +80,10 @@ public record Application(
     /// Sets code that runs in its own process after the tree has ended, for example to close the node's resources.
     public Application afterStop(ProcessBody afterStop) {
         return new Application(node, tree, deadline, beforeStop, afterStop);
+    }
+
+    boolean hasAfterStop() {
+        return !afterStop.equals(NOTHING);
     }
 
     /// The deadline, which grows with the drain times of the node's supervisors if it is the default.

@@ -81,6 +81,7 @@ final class ApplicationLeader {
             }
         }
         phase("beforeStop", application.beforeStop(), left(deadline).dividedBy(2));
+        node.lifecycle().drain().expectStop(List.of(top), time, left(deadline), application.hasAfterStop());
         var _ = node.lifecycle().drain().run(time, time.minus(left(deadline)));
         Self.exit(top, ExitReason.shutdown());
         boolean inTime = awaitExit(top, left(deadline)) && phase("afterStop", application.afterStop(), left(deadline));

@@ -599,6 +599,7 @@ final class Calls {
     <R> From<R> from(LocalProcess server, Request request) {
         OpenCall call = server.loop() instanceof GenServerLoop<?, ?> loop ? loop.leaveOpen(request) : null;
         if (call != null) {
+            call.isAddressed = true;
             return new From<>(call.address, server.pid);
         }
         Ref ref = request.ref();

@@ -3,7 +3,10 @@ package dev.pando.core;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.server.ConfirmedCast;
 import dev.pando.core.internal.server.LoadShedder;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.internal.server.StopRequest;
+import dev.pando.core.internal.server.WorkerNotice;
+import dev.pando.core.wire.Payload;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /// store their state, move to another node or are passivated.
 ///
 /// **Approach.** Each of those jobs has its own class: [Answers], [DurableState], [StateTransfer] with [Suspension],
-/// and [Passivation]. The loop creates an object only when the job arises, so a plain call costs a few null checks.
+/// [Departure] and [Passivation]. The loop creates an object only when the job arises, so a plain call costs a few
+/// null checks.
 ///
 /// **Invariant.** A step's answer is recorded first, then the state is committed, and only then is the answer sent.
 final class GenServerLoop<M, S> implements Loop {
@@ -35,6 +39,7 @@ final class GenServerLoop<M, S> implements Loop {
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension<S> suspension;
     private @Nullable LoadShedder shedder;
+    private volatile @Nullable Departure departure;
 
     /// The id of the current request. It stays set if that request ends the server.
     private @Nullable Ref currentId;
@@ -56,9 +61,17 @@ final class GenServerLoop<M, S> implements Loop {
         } else if (transfer != null) {
             beginMovable(transfer);
         } else {
+            Object inherited = self.isWorker() ? self.mailbox.poll(PackedState::hasOnlyReplies) : null;
             state = server.init();
+            inheritAnswers(inherited);
         }
         self.ready();
+    }
+
+    private void inheritAnswers(@Nullable Object inherited) {
+        if (inherited instanceof Inheritance.Of(Exported exported)) {
+            answers().inherit(exported);
+        }
     }
 
     private void beginDurable(DurableServer<M, S> durableServer) throws Exception {
@@ -78,12 +91,13 @@ final class GenServerLoop<M, S> implements Loop {
 
     private void beginMovable(StateTransfer<S> movable) throws Exception {
         Object inherited = self.mailbox.poll(Inheritance.class::isInstance);
-        if (inherited instanceof Inheritance.Of(Exported exported)) {
-            state = movable.restore(exported, answers());
+        if (inherited instanceof Inheritance.Of(Exported exported) && !PackedState.hasOnlyReplies(inherited)) {
+            state = movable.restore(exported);
         } else {
             state = server.init();
             self.node.runner().handoffWarnings.initialized(self, state);
         }
+        inheritAnswers(inherited);
         if (inherited instanceof Inheritance.Lost(ExitReason reason)) {
             dispatch(new StateLost(reason));
         }
@@ -93,6 +107,7 @@ final class GenServerLoop<M, S> implements Loop {
     public void handle(Object item) throws Exception {
         if (transfer == null) {
             dispatch(item);
+            advanceDeparture();
             return;
         }
         List<?> admitted = transfer.broadcasts.admit(item);
@@ -106,7 +121,7 @@ final class GenServerLoop<M, S> implements Loop {
                 dispatch(TimerMessage.unwrap(next));
             }
             dispatch(item);
-            suspendIfUrgent();
+            advanceDeparture();
         }
     }
 
@@ -146,10 +161,7 @@ final class GenServerLoop<M, S> implements Loop {
             case Request request -> call(request, before);
             case Exit(Pid from, ExitReason reason) when self.isParent(from) -> stopping(reason, before);
             case StopRequest(ExitReason reason) -> stopping(reason, before);
-            case HandOver.Order order -> {
-                handOver(order, before);
-                yield null;
-            }
+            case HandOver.Order order -> handOver(order, before);
             case Passivation.Order order -> passivate(order, before);
             case TimerMessage(Object message) -> step(message, before);
             case ProcessAccess.Broadcast broadcast -> step(broadcast.message(), before);
@@ -223,6 +235,7 @@ final class GenServerLoop<M, S> implements Loop {
             return false;
         }
         if ((answers != null && !answers.admits(request))
+                || (departure != null && departure.holds(request))
                 || (shedder != null && message instanceof Call<?> && sheds(shedder, request))) {
             return false;
         }
@@ -356,6 +369,16 @@ final class GenServerLoop<M, S> implements Loop {
         if (id != null && id.equals(currentId)) {
             return Objects.requireNonNullElse(currentFailure, end);
         }
+        // A router would repeat the request, and a successor of release 0.7 would handle it again.
+        if (departure != null
+                && departure.isClosed()
+                && !departure.isRelayed(request)
+                && transfer == null
+                && durable == null
+                && answers != null
+                && answers.isOwed(request)) {
+            return Answers.ABANDONED;
+        }
         return RetryReasons.ofBystander(request, end, self.pid, answers, durable);
     }
 
@@ -465,14 +488,19 @@ final class GenServerLoop<M, S> implements Loop {
 
     /// Lets an order overtake the messages in the mailbox. Any thread may call this.
     void expedite(HandOver.Order.Suspend order) {
-        if (transfer != null) {
-            transfer.urgent.set(order);
-        }
+        departure().urgent.set(order);
+    }
+
+    private synchronized Departure departure() {
+        Departure made = departure == null ? new Departure(self) : departure;
+        departure = made;
+        return made;
     }
 
     void linked(Pid other, Request request) {
-        if (transfer != null) {
-            transfer.linkedWork().add(other, request, answers);
+        // Only workers shed load. A shard links a process for each turn, and waits for those itself.
+        if (transfer != null || self.shedsLoad) {
+            departure().linkedWork.add(other, request, answers);
         }
     }
 
@@ -481,9 +509,29 @@ final class GenServerLoop<M, S> implements Loop {
         return Optional.ofNullable(transfer == null ? null : transfer.successor);
     }
 
-    private void suspendIfUrgent() throws Exception {
-        HandOver.Order.Suspend order = transfer == null ? null : transfer.urgent.get();
-        if (order == null || suspension != null || self.hasContinuation()) {
+    /// Runs between two messages.
+    private void advanceDeparture() throws Exception {
+        Departure leaving = departure;
+        if (leaving == null) {
+            return;
+        }
+        suspendIfUrgent(leaving);
+        dispatchAll(leaving.takeReleased());
+        if (transfer == null && self.hasContinuation() && leaving.isOverdue()) {
+            Object retire = self.mailbox.poll(HandOver.Order.Retire.class::isInstance);
+            if (retire != null) {
+                dispatch(retire);
+            }
+        }
+    }
+
+    private void suspendIfUrgent(Departure leaving) throws Exception {
+        HandOver.Order.Suspend order = leaving.urgent.get();
+        if (order == null || suspension != null) {
+            return;
+        }
+        // Continuations may never end. Without a state to export, they get as long as replies.
+        if (self.hasContinuation() && (transfer != null || !leaving.isPastReplies(order))) {
             return;
         }
         // The supervisor counts the states that it has sent for merging as part of the exported one.
@@ -497,27 +545,55 @@ final class GenServerLoop<M, S> implements Loop {
         return self.mailbox.poll(HandOver.Order.Merge.class::isInstance);
     }
 
-    private void handOver(HandOver.Order order, S current) {
+    private Step.@Nullable Stop<S> handOver(HandOver.Order order, S current) {
         switch (order) {
             case HandOver.Order.Suspend suspend -> suspend(suspend, current);
             case HandOver.Order.Merge(Exported other) ->
                 state = transfer == null ? current : transfer.merge(current, other, answers());
-            case HandOver.Order.Resume _, HandOver.Order.Release _ -> {}
+            case HandOver.Order.EndHold _ -> departure().endHold(answers).ifPresent(free -> suspend(free, current));
+            case HandOver.Order.Resume(Ref id) -> departure().cancel(id);
+            case HandOver.Order.Release _ -> {}
+            case HandOver.Order.Retire(ExitReason reason)
+            when self.trapsExits() -> {
+                ProcessAccess.get().report(self.node, new WorkerNotice.Terminating(self.pid));
+                return stopping(reason, current);
+            }
+            case HandOver.Order.Retire(ExitReason reason) -> {
+                self.requestExit(reason);
+                self.check();
+            }
         }
+        return null;
     }
 
     private void suspend(HandOver.Order.Suspend order, S current) {
-        HandOver.Outcome outcome;
-        if (transfer == null) {
-            outcome = new HandOver.Outcome.Refused(ExitReason.NotAccepted.of(server.getClass(), Handoff.class));
-        } else {
-            transfer.urgent.compareAndSet(order, null);
-            outcome = transfer.export(order, current, answers);
-            if (suspension == null && (outcome instanceof HandOver.Outcome.Taken || order.isBeforeStop())) {
-                suspension = Suspension.begin(order, server, self, transfer);
-            }
+        Departure leaving = departure();
+        leaving.urgent.compareAndSet(order, null);
+        if (transfer == null && leaving.isClosed()) {
+            return;
+        }
+        HandOver.Outcome outcome = export(order, current, leaving);
+        if (transfer != null
+                && suspension == null
+                && (outcome instanceof HandOver.Outcome.Taken || order.isBeforeStop())) {
+            suspension = Suspension.begin(order, server, self, transfer, leaving);
         }
         self.node.send(order.asking(), new HandOver.Suspended(self.pid, order.id(), outcome));
+    }
+
+    private HandOver.Outcome export(HandOver.Order.Suspend order, S current, Departure leaving) {
+        if (transfer == null && order.when().isEmpty()) {
+            return new HandOver.Outcome.Refused(ExitReason.NotAccepted.of(server.getClass(), Handoff.class));
+        }
+        if (leaving.mustWait(order, answers)) {
+            return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has unfinished work", 0));
+        }
+        if (transfer != null) {
+            return transfer.export(order, current, answers, leaving);
+        }
+        // The successor of a durable server reads the replies from its store.
+        PackedState replies = leaving.close(order, PackedState.EMPTY, durable == null ? answers : null, current);
+        return new HandOver.Outcome.Taken(new Exported(new Payload(replies), 0, List.of()));
     }
 
     @SuppressWarnings("NullAway") // as in `dispatch`

@@ -34,6 +34,12 @@ public final class HandOver {
             }
         }
 
+        /// Timer: a call has been held back for long enough, see [Departure].
+        record EndHold() implements Order {}
+
+        /// Ends a server without [Handoff].
+        record Retire(ExitReason reason) implements Order {}
+
         record Resume(Ref id) implements Order {}
 
         record Release(Ref id, Pid successor) implements Order {}

@@ -11,11 +11,13 @@ final class LinkedWork {
     private static final class Job {
         final Pid process;
         final Request request;
+        final long linkedNanos;
         /// The mailbox's end once the process had exited. Its result, if it has sent one, comes before that.
         @Nullable
         Integer mailboxEnd;
 
-        Job(Pid process, Request request) {
+        Job(Pid process, Request request, long linkedNanos) {
+            this.linkedNanos = linkedNanos;
             this.process = process;
             this.request = request;
         }
@@ -34,12 +36,17 @@ final class LinkedWork {
             jobs.removeIf(job -> !job.request.equals(request) && isOver(job, answers));
             sweepAtSize = 2 * jobs.size();
         }
-        jobs.add(new Job(process, request));
+        jobs.add(new Job(process, request, self.node.host().clock().nanos()));
     }
 
     boolean isRunning(@Nullable Answers answers) {
         jobs.removeIf(job -> isOver(job, answers));
         return !jobs.isEmpty();
+    }
+
+    /// Whether the last [#isRunning] has found work that was linked by this time.
+    boolean hasWorkFrom(long nanos) {
+        return !jobs.isEmpty() && jobs.getFirst().linkedNanos - nanos <= 0;
     }
 
     private boolean isOver(Job job, @Nullable Answers answers) {

@@ -107,6 +107,10 @@ final class LocalProcess extends ProcessExecution {
         return keys.isEmpty() ? label() : kind() + " '" + keys.getFirst() + "'";
     }
 
+    Optional<String> childId() {
+        return Optional.ofNullable(child);
+    }
+
     Optional<Pid> parentPid() {
         return Optional.ofNullable(parent);
     }
@@ -177,6 +181,10 @@ final class LocalProcess extends ProcessExecution {
 
     synchronized boolean isInitialized() {
         return initialized;
+    }
+
+    boolean trapsExits() {
+        return trapping;
     }
 
     void trapExits(boolean trap) {
@@ -630,10 +638,16 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
+    /// The messages of the timers that the process has set for itself.
+    List<Object> timerMessages() {
+        return pendingTimers().stream()
+                .flatMap(timer -> timer.ownMessage().stream())
+                .toList();
+    }
+
     /// See [CoreAccess#unreceivedMessages].
     List<Object> unreceived() {
-        List<Object> messages = new ArrayList<>();
-        pendingTimers().forEach(timer -> timer.ownMessage().ifPresent(messages::add));
+        List<Object> messages = new ArrayList<>(timerMessages());
         for (Object item = mailbox.take(); item != null; item = mailbox.take()) {
             messages.add(unwrap(item));
         }

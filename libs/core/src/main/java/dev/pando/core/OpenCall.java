@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class OpenCall {
 
     /// An answer for a call to a durable server, from another process. It goes through the server's mailbox, so the
-    /// server releases it only if the callbacks before it have returned and their changes are stored.
+    /// server releases it only if the callbacks before it have returned and their changes are stored. A [#relay]
+    /// gets it too.
     record Answered(OpenCall call, Object answer) {}
 
     final LocalProcess server;
@@ -27,6 +28,10 @@ final class OpenCall {
     private final boolean durable;
     private final List<Request> waiting = new ArrayList<>(1);
     private volatile @Nullable Object outcome;
+    /// Whether a [From] has the address. Only the server's own process uses this.
+    boolean isAddressed;
+    /// The process that sends the outcome to the server's successor, see [LateReplies].
+    volatile @Nullable Pid relay;
 
     OpenCall(LocalProcess server, Ref address, @Nullable Ref id, boolean durable) {
         this.server = server;
@@ -90,11 +95,17 @@ final class OpenCall {
         }
         server.node.calls().open().remove(this);
         all.forEach(request -> send(request, given));
+        Pid relaying = relay;
+        if (relaying != null) {
+            server.node.deliverHere(relaying, new Answered(this, given));
+        }
     }
 
     /// Whether an answer would reach nobody. The [ReplyCache] decides that for a request with an id.
     synchronized boolean isObsolete() {
-        return server.isEnded() || (id == null && waiting.stream().allMatch(this::isOver));
+        Pid relaying = relay;
+        return (server.isEnded() && (relaying == null || !server.node.isAlive(relaying)))
+                || (id == null && waiting.stream().allMatch(this::isOver));
     }
 
     private boolean isOver(Request request) {

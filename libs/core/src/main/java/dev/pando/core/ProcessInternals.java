@@ -5,12 +5,15 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessProbe;
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -91,6 +94,56 @@ final class ProcessInternals extends ProcessAccess {
         }
         // An idle or starting server finds the order only in its mailbox.
         process.deliver(order);
+    }
+
+    @Override
+    public void retire(Node node, Pid server, ExitReason reason) {
+        node.deliverHere(server, new HandOver.Order.Retire(reason));
+    }
+
+    @Override
+    public boolean wouldInterrupt(Node node, Pid server) {
+        LocalProcess process = node.here(server);
+        return process != null && !process.trapsExits() && !process.isIdle();
+    }
+
+    @Override
+    public List<Pid> cleanupsIn(Node node, List<Pid> trees) {
+        return trees.stream()
+                .flatMap(tree -> Stream.ofNullable(node.here(tree)))
+                .flatMap(ProcessInternals::cleanupsIn)
+                .toList();
+    }
+
+    private static Stream<Pid> cleanupsIn(LocalProcess process) {
+        if (process.behaviour instanceof HandOver.NameArbiter) {
+            return Stream.empty();
+        }
+        if (!(process.behaviour instanceof Supervisor
+                || process.behaviour instanceof DynamicSupervisor
+                || process.behaviour instanceof Infrastructure)) {
+            boolean isNotified = process.trapsExits() || (process.isRoot() && !process.isPlain());
+            return isNotified && hasCleanup(process.behaviour) ? Stream.of(process.pid) : Stream.empty();
+        }
+        // A child that has restarted keeps its place. Those that were added later follow.
+        List<String> declared = process.behaviour instanceof Supervisor tree
+                ? tree.children().stream().map(ChildSpec::id).toList()
+                : List.of();
+        Comparator<LocalProcess> byPlace = Comparator.comparing(child -> child.childId()
+                .filter(declared::contains)
+                .map(declared::indexOf)
+                .orElse(declared.size()));
+        return process.relations().links().stream()
+                .flatMap(link -> Stream.ofNullable(process.node.here(link)))
+                .filter(linked -> linked.isParent(process.pid))
+                .sorted(byPlace.thenComparing(child -> child.pid))
+                .flatMap(ProcessInternals::cleanupsIn);
+    }
+
+    private static boolean hasCleanup(Behaviour behaviour) {
+        return !(behaviour instanceof GenServer)
+                || WireAccess.get().declaringClass(behaviour.getClass(), "terminate", ExitReason.class, Object.class)
+                        != GenServer.class;
     }
 
     @Override

@@ -320,8 +320,9 @@ final class ProcessStarter {
             stop(started.subList(0, started.indexOf(leader.get()) + 1), deadline);
         }
         NodeDrain drain = node.lifecycle().drain();
-        long stopDeadline = node.deadline(drain.run(
-                timeout, timeout.minusNanos(deadline - node.host().clock().nanos())));
+        Duration rest = Duration.ofNanos(deadline - node.host().clock().nanos());
+        drain.expectStop(rootsInStopOrder().reversed(), timeout, rest, false);
+        long stopDeadline = node.deadline(drain.run(timeout, timeout.minus(rest)));
         node.lifecycle().beginStop();
         drain.flush(queue -> !queue.isSupervised());
         stop(rootsInStopOrder(), stopDeadline);

@@ -7,6 +7,7 @@ import dev.pando.core.internal.TaskBody;
 import dev.pando.core.internal.server.StopRequest;
 import dev.pando.core.wire.Feature;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,7 @@ final class ProcessStopper {
         }
         long deadline = node.deadline(timeout);
         if (process.isRoot() && process.behaviour instanceof Supervisor && timeout.isPositive()) {
+            node.lifecycle().drain().expectStop(List.of(process.pid), timeout, timeout, false);
             node.lifecycle().drain().runForTree(process.pid, timeout);
         }
         if (process.isPlain()) {

@@ -20,10 +20,13 @@ final class Suspension<S> {
     private final ReleasedNames names;
     private final List<Object> deferred = new ArrayList<>();
     private final StateTransfer<S> transfer;
+    private final Departure departure;
 
-    private Suspension(Ref id, GenServer<?, S> server, LocalProcess self, StateTransfer<S> transfer) {
+    private Suspension(
+            Ref id, GenServer<?, S> server, LocalProcess self, StateTransfer<S> transfer, Departure departure) {
         this.transfer = transfer;
         this.id = id;
+        this.departure = departure;
         this.server = server;
         this.self = self;
         this.names = new ReleasedNames(self);
@@ -31,8 +34,12 @@ final class Suspension<S> {
 
     /// Releases the server's cluster-wide names, so that its successor can claim them.
     static <S> Suspension<S> begin(
-            HandOver.Order.Suspend order, GenServer<?, S> server, LocalProcess self, StateTransfer<S> transfer) {
-        Suspension<S> suspension = new Suspension<>(order.id(), server, self, transfer);
+            HandOver.Order.Suspend order,
+            GenServer<?, S> server,
+            LocalProcess self,
+            StateTransfer<S> transfer,
+            Departure departure) {
+        Suspension<S> suspension = new Suspension<>(order.id(), server, self, transfer, departure);
         if (!order.isBeforeStop()) {
             suspension.names.release();
         }
@@ -74,7 +81,7 @@ final class Suspension<S> {
     private void cancel(Ref move) {
         deferred.removeIf(item ->
                 item instanceof HandOver.Order.Suspend order && order.id().equals(move));
-        transfer.urgent.updateAndGet(order -> order != null && order.id().equals(move) ? null : order);
+        departure.cancel(move);
     }
 
     /// Ends a failed move: claims the names again, and returns the deferred items.
@@ -97,7 +104,11 @@ final class Suspension<S> {
         }
 
         Relations.Snapshot relations = self.relations();
-        relations.open().forEach(request -> self.node.calls().fail(request, Answers.ABANDONED));
+        relations
+                .open()
+                .forEach(request -> self.node
+                        .calls()
+                        .fail(request, departure.isRelayed(request) ? new ExitReason.Moved(next) : Answers.ABANDONED));
         relations.links().forEach(linked -> self.node.signals().moved(self, linked, next));
         self.cancelOwnTimers();
         // If nothing waits for its exit, it ends with its node. That spares a drain a seventh of its work.

@@ -13,6 +13,7 @@ import dev.pando.core.Down;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
+import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.CounterNode.Add;
@@ -101,6 +102,72 @@ final class NodeDrainTest {
         simulation.runFor(ofSeconds(3));
 
         assertThat(events).containsExactly(List.of(), "terminate", Application.STOPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void movesUseTheLastFifthUnlessAnEarlierChildNeedsIt(boolean hasEarlierChild) {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        List<Integer> codes = new ArrayList<>();
+        ChildSpec slow = CounterNode.atStop(() -> Self.sleep(ofMillis(1_500)));
+        Supervisor tree = hasEarlierChild
+                ? Supervisor.of(Strategy.REST_FOR_ONE, leaving.cluster(), slow, leaving.first())
+                : leaving.tree();
+        leaving.begin(() -> codes.add(
+                Application.of(leaving.node(), tree).deadline(ofSeconds(9)).run()));
+        occupy(leaving, ofSeconds(10));
+
+        Application.stop(leaving.node());
+        simulation.runFor(ofSeconds(10));
+
+        assertThat(codes).containsExactly(Application.STOPPED);
+        assertThat(staying.add("ada", 0, TIMEOUT)).isEqualTo(hasEarlierChild ? 0 : 101);
+    }
+
+    @Test
+    void aBacklogOnALoneNodeLeavesTerminateItsTime() {
+        List<Integer> codes = new ArrayList<>();
+        Supervisor tree =
+                staying.tree(CounterNode.atStop(() -> Self.sleep(ofSeconds(7))).shutdown(ofSeconds(8)));
+        staying.begin(() -> codes.add(
+                Application.of(staying.node(), tree).deadline(ofSeconds(9)).run()));
+        staying.time(() ->
+                IntStream.range(0, 60).forEach(_ -> staying.first().router().cast("ada", new Work(ofMillis(100)))));
+
+        Application.stop(staying.node());
+        simulation.runFor(ofSeconds(9));
+
+        assertThat(codes).containsExactly(Application.STOPPED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDrainWaitsForAConnectedNodeThatIsStarting(boolean isSupervisorLast) {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        leaving.start();
+        leaving.add("ada", 100, TIMEOUT);
+        ChildSpec slow = CounterNode.atStart(() -> Self.sleep(ofSeconds(10)));
+        Supervisor tree = isSupervisorLast
+                ? Supervisor.of(Strategy.REST_FOR_ONE, staying.cluster(), slow, staying.first())
+                : staying.tree(slow);
+        AtomicBoolean started = staying.begin(() -> staying.node().start(tree));
+        simulation.runFor(ofSeconds(1));
+
+        assertThat(leaving.time(leaving.node()::close)).isLessThan(ofSeconds(10));
+
+        assertThat(simulation.until(started::get, TIMEOUT)).isTrue();
+        assertThat(staying.add("ada", 0, TIMEOUT)).isEqualTo(100);
+    }
+
+    @Test
+    void aDrainDoesNotWaitForANodeWithoutItsSupervisor() {
+        var leaving = CounterNode.of(simulation, "leaving", DEFAULTS);
+        leaving.start();
+        leaving.add("ada", 100, TIMEOUT);
+        staying.time(() -> staying.node().start(Supervisor.of(Strategy.REST_FOR_ONE, staying.cluster())));
+        simulation.runFor(ofSeconds(1));
+
+        assertThat(leaving.time(leaving.node()::close)).isLessThan(ofMillis(200));
     }
 
     @Test

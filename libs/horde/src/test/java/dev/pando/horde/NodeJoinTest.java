@@ -15,10 +15,12 @@ import dev.pando.cluster.discovery.Topologies;
 import dev.pando.cluster.discovery.Topology;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
+import dev.pando.core.Name;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.CounterNode.Add;
 import dev.pando.horde.CounterNode.Work;
 import dev.pando.testkit.Simulation;
@@ -195,6 +197,7 @@ final class NodeJoinTest {
     @Test
     void startsAfterAwaitMembersSpreadToAMemberThatIsStillJoining() {
         old.start();
+        simulation.runFor(ofSeconds(30));
         startSlowly(ofSeconds(1));
 
         IntStream.range(0, 20).forEach(i -> old.add("counter" + i, 1, TIMEOUT));
@@ -210,6 +213,34 @@ final class NodeJoinTest {
 
         assertThat(old.add("ada", 1, ofMillis(300))).isOne();
         assertThat(simulation.until(started::get, TIMEOUT)).isTrue();
+    }
+
+    @Test
+    void aServingNodeDoesNotWaitForOneThatIsStarting() {
+        old.start();
+        simulation.runFor(ofSeconds(30));
+        AtomicBoolean started =
+                next.begin(() -> next.node().start(next.tree(CounterNode.atStart(() -> Self.sleep(ofSeconds(4))))));
+        assertThat(simulation.until(() -> !old.cluster().nodes().isEmpty(), TIMEOUT))
+                .isTrue();
+
+        assertThat(old.time(() -> old.first().router().call("ada", new Add(1), TIMEOUT)))
+                .isLessThan(ofMillis(100));
+        assertThat(simulation.until(started::get, TIMEOUT)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyARestartOfTheClusterReopensTheJoin(boolean restartsCluster) {
+        Name server = new Name("server");
+        next.start(CounterNode.atStart(() -> {}).name(server), discovery(ofSeconds(3)));
+        simulation.runFor(ofSeconds(30));
+
+        Name crashing = restartsCluster ? next.cluster().childSpec().name().orElseThrow() : server;
+        next.time(() -> next.node().stop(crashing, TIMEOUT));
+        simulation.runFor(ofSeconds(1));
+
+        assertThat(NodeLifecycle.of(next.node()).join().isOpen()).isEqualTo(restartsCluster);
     }
 
     private AtomicBoolean startSlowly(Duration time) {

@@ -23,6 +23,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisable;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 
@@ -140,7 +141,7 @@ public final class ClusterMonitor implements Supervisable {
     record HookIsSlow(Pid call) implements Internal, Cast {}
 
     /// The process of a monitor.
-    private record Server(ClusterMonitor monitor) implements GenServer<Message, MonitorState> {
+    private record Server(ClusterMonitor monitor) implements GenServer<Message, MonitorState>, Infrastructure {
         @Override
         public MonitorState init() {
             // Otherwise a hook that throws would end the monitor, and a graceful shutdown would not run

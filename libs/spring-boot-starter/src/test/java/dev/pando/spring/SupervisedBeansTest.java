@@ -212,6 +212,36 @@ final class SupervisedBeansTest {
         }
     }
 
+    /// Adds to a till in its `init`.
+    private record Agent() implements GenServer<Till.Add, Long> {
+        @Override
+        public Long init() {
+            return Self.resource(DistributedSupervisor.class).router().call("ada", new Till.Add(1), TIMEOUT);
+        }
+
+        @Override
+        public Step<Long> handle(Till.Add add, Long first) {
+            return Step.reply(add, first, first);
+        }
+    }
+
+    @Test
+    void theInitOfAServerBeanReachesTheRunningWorker() throws IOException {
+        List<ApplicationContextRunner> pair = pair(false);
+        Name agent = new Name("agent");
+        pair.getFirst().run(first -> {
+            add(first, "ada");
+            String[] supervisor = first.getBeanNamesForType(DistributedSupervisor.class);
+            pair.getLast()
+                    .withBean(
+                            ChildSpec.class,
+                            () -> ChildSpec.of("agent", new Agent()).name(agent),
+                            bean -> bean.setDependsOn(supervisor))
+                    .run(second -> assertThat(second.getBean(Node.class).call(agent, new Till.Add(0)))
+                            .isEqualTo(2));
+        });
+    }
+
     @Test
     void aContextStartsWithAMockOfPando() {
         withDatabase(empty)

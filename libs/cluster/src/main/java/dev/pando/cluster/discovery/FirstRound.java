@@ -60,11 +60,9 @@ final class FirstRound {
         boolean seesPeer = open.contains(ClusterAccess.Sighting.MEMBER)
                 || ClusterAccess.connections(cluster).hasOpenHandshakes();
         hold.seesPeer(seesPeer);
-        if (isAnswered
-                && !seesPeer
-                && !open.contains(ClusterAccess.Sighting.NO_ANSWER)
-                && now() - notBeforeNanos >= 0) {
-            hold.close();
+        boolean hasTriedAll = isAnswered && !seesPeer && !open.contains(ClusterAccess.Sighting.NO_ANSWER);
+        if (!hold.isOpen() || (hasTriedAll && now() - notBeforeNanos >= 0)) {
+            hold.finishSearch();
         }
         return hold.isOpen();
     }

@@ -11,10 +11,11 @@ import dev.pando.core.GenServer;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 
 /// The process of a node's [Topics]: it replicates presence, and reports gaps when nodes come and go.
 record TopicServer(Cluster cluster, Broker broker, PresenceTable table, Succession succession)
-        implements GenServer<PresenceSync, PresenceReplicator> {
+        implements GenServer<PresenceSync, PresenceReplicator>, Infrastructure {
 
     @Override
     public PresenceReplicator init() {

@@ -1,5 +1,7 @@
 package dev.pando.core.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 
 /// Formats durations and values for log messages and failures.
@@ -27,11 +29,16 @@ public final class LogText {
     public static String text(Object value, int lengthMax) {
         try {
             String text = String.valueOf(value);
-            return text.length() <= lengthMax ? text : text.substring(0, lengthMax) + "…";
+            return wellFormed(text.length() <= lengthMax ? text : text.substring(0, lengthMax) + "…");
         } catch (RuntimeException | Error e) {
             return "of " + value.getClass().getName() + ", whose toString failed: "
                     + e.getClass().getName();
         }
+    }
+
+    /// Replaces each half of a surrogate pair by `?`, because the wire format refuses it.
+    private static String wellFormed(String text) {
+        return new String(text.getBytes(UTF_8), UTF_8);
     }
 
     /// As [#text(Object)], on one line.

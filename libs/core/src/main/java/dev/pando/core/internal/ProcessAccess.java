@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.core.Behaviour;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
@@ -25,12 +26,13 @@ import org.jspecify.annotations.Nullable;
 public abstract class ProcessAccess {
 
     /// When a server exports its state. It refuses with `Overloaded` while it has a reason to wait. The calls that
-    /// it has not answered fail once it has moved.
+    /// it has not answered fail once it has moved, unless their replies are relayed.
     ///
     /// @param repliesUntilNanos until then it waits for any deferred reply
     /// @param workUntilNanos until then it waits for a reply on which a linked process works, and overtakes no
     ///     message that cannot be forwarded
-    public record Export(Turn turn, long repliesUntilNanos, long workUntilNanos) {
+    /// @param relaysReplies whether the successor takes the replies that outlive the move
+    public record Export(Turn turn, long repliesUntilNanos, long workUntilNanos, boolean relaysReplies) {
 
         /// The place of the export among the server's messages.
         public enum Turn {
@@ -44,12 +46,12 @@ public abstract class ProcessAccess {
 
         public static Export afterAllReplies(Node node, Turn turn) {
             long never = node.host().clock().nanos() + Node.FOREVER.toNanos();
-            return new Export(turn, never, never);
+            return new Export(turn, never, never, false);
         }
 
         public static Export withoutWaiting(Node node, Turn turn) {
             long now = node.host().clock().nanos();
-            return new Export(turn, now, now);
+            return new Export(turn, now, now, false);
         }
     }
 
@@ -110,8 +112,20 @@ public abstract class ProcessAccess {
     public abstract boolean hasCalledSystemExit(Node node);
 
     /// As [dev.pando.core.HandOver#suspend], but the server serializes its state itself. Pass the result through
-    /// [#readableBy] before you send it.
+    /// [#readableBy] before you send it. A server without `Handoff` exports only its kept replies. It then holds
+    /// back the requests that callers repeat, and handles all other messages until [#retire].
     public abstract void suspend(Node node, Pid server, Ref id, Pid asking, Export when);
+
+    /// Acts like an exit signal of a server's parent, but only after the messages in its mailbox. A server that traps
+    /// exits reports [WorkerNotice.Terminating].
+    public abstract void retire(Node node, Pid server, ExitReason reason);
+
+    /// Whether an exit signal would end a local server in the middle of its work.
+    public abstract boolean wouldInterrupt(Node node, Pid server);
+
+    /// The processes of these supervision trees that run code when they are stopped, in the order of their starts.
+    /// Workers and [dev.pando.core.internal.lifecycle.Infrastructure] are not among them.
+    public abstract List<Pid> cleanupsIn(Node node, List<Pid> trees);
 
     /// An exported state in a form that the release of another node can read.
     public abstract Exported readableBy(Node node, NodeName receiver, Exported state);

@@ -139,7 +139,11 @@ public enum Feature {
     /// The node keeps a worker's crashes when it moves, and its console reports what its workers are doing.
     ///
     /// @since 0.7
-    WORKER_ACTIVITY;
+    WORKER_ACTIVITY,
+    /// The node takes over the kept replies of a worker without `Handoff`, and the replies that outlive a move.
+    ///
+    /// @since 0.8
+    MOVED_REPLIES;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

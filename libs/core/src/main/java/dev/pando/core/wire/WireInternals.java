@@ -76,6 +76,11 @@ final class WireInternals extends WireAccess {
     }
 
     @Override
+    public <T> List<T> find(Class<T> type, Object value) {
+        return ValueSearch.find(type, value);
+    }
+
+    @Override
     public Class<?> declaringClass(Class<?> type, String method, Class<?>... parameters) {
         try {
             return type.getMethod(method, parameters).getDeclaringClass();

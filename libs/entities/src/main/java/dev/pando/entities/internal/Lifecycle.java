@@ -12,9 +12,11 @@ import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.NodeDrain;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.entities.internal.base.Times;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -151,13 +153,19 @@ public final class Lifecycle {
             Pid tree = root;
             boolean isRunning = tree != null && node.isAlive(tree);
             runtime.stopClaimingJobs();
+            NodeDrain drain = NodeLifecycle.of(node).drain();
+            Duration forEntities =
+                    Times.TREE_SHUTDOWN.plus(runtime.settings().jobs().shutdownTimeout());
+            Duration forWorkers = drain.deadline(forEntities);
+            if (tree != null) {
+                drain.expectStop(List.of(tree), forWorkers, forWorkers, false);
+            }
             // The workers move first, because they may call entities until then.
-            Duration left = NodeLifecycle.of(node)
-                    .drain()
-                    .run(Times.TREE_SHUTDOWN.plus(runtime.settings().jobs().shutdownTimeout()));
+            Duration left = drain.run(forWorkers, Duration.ZERO);
             runtime.client().close(isRunning ? Times.CALLS_SHUTDOWN : Duration.ZERO);
             if (tree != null && isRunning) {
-                var _ = node.stop(tree, left);
+                // Jobs and shards keep their times, however long the workers have taken.
+                var _ = node.stop(tree, Collections.max(List.of(left, forEntities)));
             }
         } finally {
             runtime.closeStores();

@@ -9,13 +9,14 @@ import dev.pando.core.Name;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.global.GlobalRegistry;
 import dev.pando.global.internal.RegistryMessage.Decided;
 
 /// The process of a registry on each node. [RegistryClient] does its work.
 public record RegistryServer(GlobalRegistry registry, RegistryView view)
-        implements GenServer<RegistryMessage, RegistryClient> {
+        implements GenServer<RegistryMessage, RegistryClient>, Infrastructure {
 
     public static Name name(String registry) {
         return new Name("pando.global." + registry);

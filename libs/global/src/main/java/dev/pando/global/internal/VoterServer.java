@@ -9,9 +9,10 @@ import dev.pando.core.Name;
 import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 
 /// The process of a voter. On a node that does not vote it waits until the node is added.
-public record VoterServer(RegistryView view) implements GenServer<VoterMessage, Voter> {
+public record VoterServer(RegistryView view) implements GenServer<VoterMessage, Voter>, Infrastructure {
 
     public static Name name(String registry) {
         return new Name("pando.global." + registry + ".voter");

@@ -26,6 +26,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Supervisor;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.util.List;
 import java.util.function.Supplier;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Safety depends on the [Election] alone. The messages between servers only locate the process and speed up a
 /// takeover, so an exclusive singleton stays exclusive among nodes that are not connected.
-public final class SingletonServer implements GenServer<SingletonMessage, Candidate> {
+public final class SingletonServer implements GenServer<SingletonMessage, Candidate>, Infrastructure {
 
     private static final Logger log = LoggerFactory.getLogger(Singleton.class);
     private static final String NAME_PREFIX = "pando.singleton.";

@@ -11,6 +11,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -30,7 +33,7 @@ public final class Join {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /// Marks a behaviour that talks to other nodes. The start of a tree that has one is part of the join.
-    public interface Participant {
+    public interface Participant extends Infrastructure {
 
         /// Whether the process looks for other nodes, and opens a hold for that in its `init`.
         default boolean discovers() {
@@ -69,6 +72,12 @@ public final class Join {
             seesPeer = sees;
         }
 
+        /// Closes the hold of a search that has had its chance. A restart of its process does not reopen the join.
+        public void finishSearch() {
+            finishedSearches.add(awaited);
+            close();
+        }
+
         public boolean isOpen() {
             return open().contains(this);
         }
@@ -84,6 +93,11 @@ public final class Join {
     private final List<Hold> holds = new CopyOnWriteArrayList<>();
     private final List<Runnable> startActions = new CopyOnWriteArrayList<>();
 
+    /// The searches that have ended since the node entered its cluster.
+    private final Set<String> finishedSearches = ConcurrentHashMap.newKeySet();
+
+    private volatile OptionalLong membersAwaitedNanos = OptionalLong.empty();
+
     Join(Node node) {
         this.node = node;
     }
@@ -94,7 +108,24 @@ public final class Join {
     public synchronized Hold search(String awaited) {
         Hold search = add(new Hold(awaited, false, 1));
         holds.stream().filter(hold -> hold.isTree).forEach(tree -> tree.searches.decrementAndGet());
+        if (finishedSearches.contains(awaited)) {
+            search.close();
+        }
         return search;
+    }
+
+    /// Makes the node search again, because it enters its cluster anew.
+    public void forgetSearches() {
+        finishedSearches.clear();
+    }
+
+    /// Notes that the program has waited for members, and so expects them to get their share of the next workers.
+    public void markMembersAwaited() {
+        membersAwaitedNanos = OptionalLong.of(now());
+    }
+
+    public boolean hasAwaitedMembersWithin(Duration time) {
+        return membersAwaitedNanos.stream().anyMatch(then -> now() - then < time.toNanos());
     }
 
     /// Opens a hold for the nodes that were found without a search.

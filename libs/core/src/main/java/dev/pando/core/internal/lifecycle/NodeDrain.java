@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -23,12 +24,18 @@ import org.slf4j.LoggerFactory;
 /// Each way to end a node calls [#run] before it stops a process. A shutdown may do so several times, also
 /// concurrently, and the runs share one deadline. The time between them belongs to the program, and does not
 /// count.
+///
+/// A run takes at most four fifths of the deadline. Moves go on while the tree stops, and each part finishes at its
+/// [Turn].
 public final class NodeDrain {
 
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
     /// Stopping keeps one of so many shares of the deadline.
     private static final int SHARES = 5;
+
+    /// Leaving the cluster keeps one of so many shares of the deadline.
+    private static final int MARGIN_SHARES = 20;
 
     /// A stopping process gets this long for its last casts, even if the drain has used up its share.
     private static final Duration FLUSH_TIME_MIN = Duration.ofMillis(250);
@@ -55,6 +62,12 @@ public final class NodeDrain {
         boolean runsProcesses();
     }
 
+    /// The place of a part among the processes that run code when their tree stops them.
+    ///
+    /// @param followsCleanup whether one of them stops before the part, and may need the memory of its processes
+    /// @param precedesCleanup whether one of them stops after the part, and needs its fifth of the deadline
+    private record Turn(boolean followsCleanup, boolean precedesCleanup, long shareEndNanos, long endNanos) {}
+
     private final Node node;
     private final Backlogs backlogs;
     private final SignalHook hook;
@@ -63,6 +76,8 @@ public final class NodeDrain {
     private volatile boolean begun;
     private volatile boolean ended;
     private volatile long shareEndNanos;
+
+    private final Map<Part, Turn> turns = new ConcurrentHashMap<>();
 
     NodeDrain(Node node) {
         this.node = node;
@@ -74,7 +89,10 @@ public final class NodeDrain {
     public void add(Part part) {
         Pid process = Self.pid();
         parts.put(process, part);
-        ProcessAccess.get().atExit(() -> parts.remove(process));
+        ProcessAccess.get().atExit(() -> {
+            parts.remove(process);
+            turns.remove(part);
+        });
         hook.install();
     }
 
@@ -125,6 +143,47 @@ public final class NodeDrain {
         }
     }
 
+    /// Announces the trees that stop right after the next run, in the order of their starts. Does nothing once the
+    /// node drains.
+    ///
+    /// @param left the rest of the deadline
+    /// @param hasAfterStop whether more of the user's code follows the trees
+    public void expectStop(List<Pid> trees, Duration deadline, Duration left, boolean hasAfterStop) {
+        if (parts.isEmpty() || begun) {
+            return;
+        }
+        long shareEnd = now() + nanos(left.minus(deadline.dividedBy(SHARES)));
+        long end = now() + nanos(left.minus(deadline.dividedBy(MARGIN_SHARES)));
+        List<Pid> all = ProcessAccess.get().cleanupsIn(node, trees);
+        parts.forEach((process, part) -> {
+            int at = all.indexOf(process);
+            if (at >= 0) {
+                turns.put(
+                        part,
+                        new Turn(
+                                !parts.keySet().containsAll(all.subList(at, all.size())),
+                                hasAfterStop || !parts.keySet().containsAll(all.subList(0, at)),
+                                shareEnd,
+                                end));
+            }
+        });
+    }
+
+    /// Whether a part should keep the processes that would lose their memory until the tree stops it.
+    public boolean keepsMemory(Part part) {
+        Turn turn = turns.get(part);
+        return turn != null && turn.followsCleanup();
+    }
+
+    /// The time for a part that its tree stops now; empty if that stop has no deadline.
+    public Optional<Duration> timeAtTurn(Part part) {
+        return Optional.ofNullable(turns.get(part)).map(turn -> {
+            long rest = turn.endNanos() - now();
+            long beforeCleanup = Math.max(turn.shareEndNanos() - now(), turn.followsCleanup() ? rest / 2 : 0);
+            return Duration.ofNanos(Math.max(0, turn.precedesCleanup() ? beforeCleanup : rest));
+        });
+    }
+
     /// Drains the node. An interrupt does not end the wait.
     ///
     /// @param deadline the time for draining and stopping together
@@ -137,11 +196,9 @@ public final class NodeDrain {
     Duration run(Duration deadline, Duration used, boolean isJvmEnding) {
         begun = true;
         long start = now() - spentNanos.get();
-        Duration share = drainShare(deadline).minus(used).minusNanos(now() - start);
-        shareEndNanos = now() + nanos(share);
-        handOver(List.copyOf(parts.values()), share, isJvmEnding);
-        // Senders still run, and may be faster than their receivers. So a long backlog waits until they have stopped.
-        Duration forCasts = isJvmEnding ? shareLeft() : Collections.min(List.of(shareLeft(), Backlogs.TIMEOUT));
+        shareEndNanos = now() + nanos(drainShare(deadline).minus(used).minusNanos(now() - start));
+        handOver(List.copyOf(parts.values()), shareLeft(), isJvmEnding);
+        Duration forCasts = isJvmEnding ? shareLeft() : Collections.min(List.of(shareLeft(), castWait(deadline)));
         if (!backlogs.isEmpty()) {
             ProcessAccess.get()
                     .runAll(node, List.of(() -> backlogs.flush(_ -> true, forCasts)), forCasts.plus(FLUSH_TIME_MIN));
@@ -149,6 +206,13 @@ public final class NodeDrain {
         ended = true;
         Duration left = deadline.minus(used).minusNanos(spentNanos.accumulateAndGet(now() - start, Math::max));
         return Collections.max(List.of(left, deadline.dividedBy(SHARES)));
+    }
+
+    /// Senders still run, and may be faster than their receivers, so a long backlog waits until they have stopped. The
+    /// workers of a lone node go on with it while a `terminate` runs, which gets that time.
+    private Duration castWait(Duration deadline) {
+        boolean delaysCleanup = parts.values().stream().anyMatch(part -> keepsMemory(part) && !part.needsDrain(false));
+        return Collections.min(List.of(Backlogs.TIMEOUT, delaysCleanup ? deadline.dividedBy(MARGIN_SHARES) : deadline));
     }
 
     /// As [#run(Duration, Duration)], with a default [#deadline].

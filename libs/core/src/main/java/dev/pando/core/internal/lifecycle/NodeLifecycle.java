@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// **Approach.** Two phases surround the tree. The parts start in its order, but create nothing that may already run
 /// elsewhere until the [Join] has ended. They stop in its order, but only after the [NodeDrain].
 ///
-/// **Invariant.** While a worker moves away, every process of its node still runs.
+/// **Invariant.** No process of the node stops while a state moves away, until the drain has used up its share.
 public final class NodeLifecycle {
 
     public enum Phase {

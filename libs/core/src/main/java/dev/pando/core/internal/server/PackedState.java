@@ -2,9 +2,11 @@ package dev.pando.core.internal.server;
 
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
+import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
+import dev.pando.core.internal.LogText;
 import dev.pando.core.internal.ReplySlot;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
@@ -21,12 +23,37 @@ import org.jspecify.annotations.Nullable;
 /// Each value is serialized on its own. So the server's `terminate` cannot change it any more, and a value that the
 /// successor cannot read harms no other one.
 ///
+/// @param state empty if the server has no `Handoff`; that needs [Feature#MOVED_REPLIES]
 /// @param subscriber the server, if it may forward broadcasts
 /// @param broadcasts see `BroadcastFilter.export`
+/// @param lateReplies the relay of each request whose reply may still come, see `LateReplies`. Release 0.7 skips this
+///     field, and finds a failure among the answers
 @WireName("dev.pando.core.PackedState")
 @Requires(Feature.PACKED_STATES)
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subscriber, Map<Long, Long> broadcasts) {
+public record PackedState(
+        byte[] state,
+        List<Answer> answers,
+        Optional<Pid> subscriber,
+        Map<Long, Long> broadcasts,
+        Map<Ref, Pid> lateReplies) {
+
+    public static final PackedState EMPTY =
+            new PackedState(new byte[0], List.of(), Optional.empty(), Map.of(), Map.of());
+
+    /// The inherited state, unless there are only kept replies.
+    public static Optional<Exported> stateIn(@Nullable Object inheritance) {
+        return inheritance instanceof Inheritance.Of(Exported exported) && !hasOnlyReplies(inheritance)
+                ? Optional.of(exported)
+                : Optional.empty();
+    }
+
+    /// Whether an [Inheritance] comes from a server without `Handoff`.
+    public static boolean hasOnlyReplies(@Nullable Object inheritance) {
+        return inheritance instanceof Inheritance.Of(Exported exported)
+                && exported.state().value() instanceof PackedState packed
+                && packed.state.length == 0;
+    }
 
     /// The outcome of a request with an id.
     ///
@@ -58,7 +85,7 @@ public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subs
             return new Answer(request, new byte[0], true);
         }
 
-        Exported.Answered unpack(Node node) {
+        public Exported.Answered unpack(Node node) {
             if (value.length == 0) {
                 return new Exported.Answered(request, new Payload(new ReplySlot.Failure(DROPPED)));
             }
@@ -72,8 +99,8 @@ public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subs
         }
 
         private static ExitReason lost(@Nullable String why) {
-            return ExitReason.Other.of(
-                    "the request was handled before its server moved, and the answer is lost: " + why);
+            return ExitReason.Other.of("the request was handled before its server moved, and the answer is lost: "
+                    + LogText.text(String.valueOf(why)));
         }
     }
 
@@ -87,7 +114,7 @@ public record PackedState(byte[] state, List<Answer> answers, Optional<Pid> subs
     }
 
     public PackedState with(List<Answer> others) {
-        return new PackedState(state, others, subscriber, broadcasts);
+        return new PackedState(state, others, subscriber, broadcasts, lateReplies);
     }
 
     public List<Exported.Answered> unpackAnswers(Node node) {

@@ -4,7 +4,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 
-/// Reports to a distributed supervisor what has happened to one of its local children, for its health checks.
+/// Reports to a distributed supervisor what has happened to one of its local children.
 public sealed interface WorkerNotice extends Notice {
 
     Pid worker();
@@ -14,6 +14,9 @@ public sealed interface WorkerNotice extends Notice {
 
     /// A topic has closed the worker's subscription as too slow.
     record Unsubscribed(Pid worker, String topic, String why) implements WorkerNotice {}
+
+    /// The worker has worked off its mailbox for a move, and begins its `terminate`.
+    record Terminating(Pid worker) implements WorkerNotice {}
 
     /// Reverts [Unsubscribed].
     record Resubscribed(Pid worker, String topic) implements WorkerNotice {}

@@ -22,6 +22,7 @@ import dev.pando.core.RegistryEntry;
 import dev.pando.core.Signal;
 import dev.pando.core.Step;
 import dev.pando.core.Token;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.RegistryStatus;
@@ -271,7 +272,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
 
     /// The process that grants and replicates the names of this node's processes.
     private record Server(Cluster cluster, Name name, ReplicatedNames names)
-            implements GenServer<RegistryProtocol, RegistryState> {
+            implements GenServer<RegistryProtocol, RegistryState>, Infrastructure {
 
         @Override
         public RegistryState init() {

@@ -4,6 +4,7 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
 import dev.pando.core.From;
+import dev.pando.core.GenServer;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
@@ -44,13 +45,30 @@ final class GracefulShutdown {
     /// The node, or the tree of this supervisor, is about to stop. [Drained] answers it.
     ///
     /// @param time how long the sender waits for the answer
-    /// @param isFinal whether the server stops next. Otherwise the node's callers still need children
-    record NodeDrains(Pid sender, Duration time, boolean isFinal) implements Notice {}
+    record NodeDrains(Pid sender, Duration time, Occasion occasion) implements Notice {
+        boolean isFinal() {
+            return occasion == Occasion.OWN_TURN;
+        }
+    }
+
+    /// What follows a drain. Until the server's own turn, the node's callers still need children.
+    enum Occasion {
+        /// Nothing that is known to need the children's memory.
+        EARLY,
+        /// The program's own shutdown hooks, and the end of the JVM.
+        SIGNAL,
+        /// A `terminate`, which may need the children's memory.
+        BEFORE_CLEANUP,
+        /// The stop of the server.
+        OWN_TURN
+    }
 
     /// No further child can move.
     ///
     /// @param released the processes that have moved, and may not have forwarded their messages yet
-    record Drained(List<Pid> released, List<Pid> peers) {}
+    /// @param relays the processes that wait for replies that have outlived their moves
+    /// @param staying the servers that are about to stop with the supervisor
+    record Drained(List<Pid> released, List<Pid> relays, List<Pid> peers, List<Entry> staying) {}
 
     private final Node node;
     private final ChildDirectory directory;
@@ -61,6 +79,7 @@ final class GracefulShutdown {
     private final Merges merges;
     private final ConflictLosers losers;
     private final LostStates lostStates;
+    private final StartingNodes starting;
     /// The callers that wait for the drain to finish.
     private final List<From<Integer>> waiting = new ArrayList<>();
 
@@ -81,7 +100,9 @@ final class GracefulShutdown {
             Moves moves,
             Merges merges,
             ConflictLosers losers,
-            LostStates lostStates) {
+            LostStates lostStates,
+            StartingNodes starting) {
+        this.starting = starting;
         this.node = node;
         this.directory = directory;
         this.records = records;
@@ -103,9 +124,27 @@ final class GracefulShutdown {
 
     void begin(NodeDrains drain) {
         drains.add(drain);
+        moves.limitToDrain(drain.time(), drain.occasion() == Occasion.BEFORE_CLEANUP);
         hasNodeDrained |= !drain.isFinal();
         // A node that an operator has drained stays empty.
         begin(!drain.isFinal() && (!peers.isLeaving() || peers.isLastResort()), Optional.empty());
+        if (drain.occasion() == Occasion.SIGNAL
+                && !isLast()
+                && records.mine().stream().anyMatch(entry -> entry.mayLeave() && entry.losesMemory())) {
+            log.warn(
+                    "{} moves the workers of supervisor '{}' at the signal, and those without Handoff lose their"
+                            + " memory. If your shutdown hook needs it, run that code in Application.beforeStop",
+                    node,
+                    directory.supervisor());
+        }
+    }
+
+    /// Moves the remaining children to a peer that has joined during the drain.
+    void offerTo(Pid peer) {
+        starting.markMet(peer.node());
+        if (hasNodeDrained || !drains.isEmpty()) {
+            moveAll(records.mine(), Optional.empty());
+        }
     }
 
     /// See [ChildDirectory#standIns].
@@ -118,9 +157,13 @@ final class GracefulShutdown {
         List<Entry> mine = records.mine();
         hadStates |= mine.stream().anyMatch(Entry::isHandoff);
         mine.forEach(children::hurryRestart);
+        moveAll(mine, callerTimeout);
+    }
+
+    private void moveAll(List<Entry> mine, Optional<Duration> callerTimeout) {
         if (peers.count() > 0) {
             mine.stream()
-                    .filter(Entry::mayLeave)
+                    .filter(moves::isDrained)
                     .forEach(entry -> moves.want(entry.key(), Optional.empty(), callerTimeout));
             moves.advance();
         }
@@ -162,31 +205,46 @@ final class GracefulShutdown {
                 && !merges.isWaiting()
                 && !children.hasUnconfirmedEnds()) {
             List<Entry> left = records.mine();
-            if (left.stream()
-                    .noneMatch(entry -> entry.state() == ChildState.STARTING
-                            || entry.state() == ChildState.STOPPING
-                            || (entry.state() == ChildState.SUSPENDED
-                                    && entry.isHandoff()
-                                    && expectsQuorum.getAsBoolean()))) {
+            if (!awaitsStartingNode(left)
+                    && left.stream()
+                            .noneMatch(entry -> entry.state() == ChildState.STARTING
+                                    || entry.state() == ChildState.STOPPING
+                                    || (entry.state() == ChildState.SUSPENDED
+                                            && entry.isHandoff()
+                                            && expectsQuorum.getAsBoolean()))) {
                 peers.flush();
                 peers.outbox().finish();
                 if (left.isEmpty() || !waiting.isEmpty() || drains.stream().anyMatch(NodeDrains::isFinal)) {
                     logLeft(left);
                 }
-                answerDrains();
+                answerDrains(left);
                 waiting.forEach(from -> from.reply(left.size()));
                 waiting.clear();
             }
         }
     }
 
-    private void answerDrains() {
+    /// The wait ends with the node's drain, so that the children keep the time for their `terminate`.
+    private boolean awaitsStartingNode(List<Entry> left) {
+        return !drains.isEmpty()
+                && !(hasNodeDrained && drains.getLast().isFinal())
+                && left.stream().anyMatch(Entry::isHandoff)
+                && starting.awaitAny();
+    }
+
+    private void answerDrains(List<Entry> left) {
         boolean confirms = drains.stream().anyMatch(drain -> !drain.isFinal());
         if (confirms) {
             // After a signal the JVM may end without stopping this server.
             reportLostStates();
         }
-        var drained = confirms ? new Drained(moves.takeReleased(), peers.servers()) : new Drained(List.of(), List.of());
+        List<Entry> staying = drains.stream().noneMatch(NodeDrains::isFinal) || !directory.hasWorkers()
+                ? List.of()
+                : left.stream()
+                        .filter(entry -> entry.serves() && entry.spec().behaviour() instanceof GenServer)
+                        .toList();
+        var drained =
+                new Drained(confirms ? moves.takeReleased() : List.of(), moves.relays(), peers.servers(), staying);
         drains.forEach(drain -> Self.send(drain.sender(), drained));
         drains.clear();
     }
@@ -223,6 +281,7 @@ final class GracefulShutdown {
     void stopChildren() {
         countLostStates();
         confirmRecords();
+        moves.interruptAll();
         children.stopProcesses();
         awaitForwarding(node, moves.takeReleased());
         records.mine().stream()

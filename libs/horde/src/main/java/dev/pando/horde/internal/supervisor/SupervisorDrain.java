@@ -8,20 +8,26 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
+import dev.pando.core.internal.Pause;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.lifecycle.NodeDrain;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.horde.DistributedSupervisor;
+import dev.pando.horde.internal.supervisor.GracefulShutdown.Occasion;
 import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
+import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A supervisor's part in the drain of its node. All its drains together take at most `SupervisorOptions.drain`.
-/// Thread-safe.
+/// If that is the default, the last one may use the rest of the node's deadline. Thread-safe.
 public final class SupervisorDrain implements NodeDrain.Part {
 
     public static final Duration DEFAULT_TIME = Duration.ofSeconds(20);
@@ -33,6 +39,7 @@ public final class SupervisorDrain implements NodeDrain.Part {
     private final Name server;
     private final ChildDirectory directory;
     private final Duration time;
+    private final Set<Pid> awaitedRelays = ConcurrentHashMap.newKeySet();
 
     // Guarded by `this`.
     private Duration timeLeft;
@@ -56,12 +63,17 @@ public final class SupervisorDrain implements NodeDrain.Part {
 
     @Override
     public void drain(Duration limit, boolean isJvmEnding) {
-        handOver(limit, false);
+        Occasion early = NodeLifecycle.of(node).drain().keepsMemory(this) ? Occasion.BEFORE_CLEANUP : Occasion.EARLY;
+        handOver(beginWait(limit), isJvmEnding ? Occasion.SIGNAL : early);
+        endWait();
     }
 
     /// Hands over the children that are left when the server stops: all of them if only this supervisor does.
     public void finish() {
-        if (!handOver(time, true) && runsProcesses()) {
+        Optional<Duration> atTurn = NodeLifecycle.of(node).drain().timeAtTurn(this);
+        Duration own = beginWait(atTurn.orElse(time));
+        Duration allowed = configuredTime().isPresent() ? own : atTurn.orElse(own);
+        if (!handOver(allowed, Occasion.OWN_TURN) && runsProcesses()) {
             log.warn(
                     "{} stops before it has handed over all {} of {}: {} are left. Raise SupervisorOptions.drain,"
                             + " and the grace period of the platform",
@@ -73,25 +85,62 @@ public final class SupervisorDrain implements NodeDrain.Part {
     }
 
     /// @return `false` if the time ran out
-    private boolean handOver(Duration limit, boolean isFinal) {
+    private boolean handOver(Duration allowed, Occasion occasion) {
         Optional<Pid> running = node.whereis(server);
         if (time.isZero() || running.isEmpty()) {
             return true;
         }
-        Duration allowed = beginWait(limit);
+        long begun = node.host().clock().nanos();
         Ref monitor = Self.monitor(running.get());
-        Self.send(running.get(), new GracefulShutdown.NodeDrains(Self.pid(), allowed, isFinal));
+        Self.send(running.get(), new GracefulShutdown.NodeDrains(Self.pid(), allowed, occasion));
         Optional<Object> outcome = Self.receive(
                 Object.class,
                 message -> message instanceof GracefulShutdown.Drained
                         || (message instanceof Down down && down.ref().equals(monitor)),
                 allowed);
-        if (outcome.orElse(null) instanceof GracefulShutdown.Drained drained
-                && !drained.released().isEmpty()) {
-            awaitForwarding(drained);
+        if (outcome.orElse(null) instanceof GracefulShutdown.Drained drained) {
+            boolean hasRelayed = awaitRelays(
+                    drained.relays(),
+                    since(
+                            begun,
+                            Collections.min(List.of(allowed, time)).dividedBy(4).multipliedBy(3)));
+            if (hasRelayed || !drained.released().isEmpty()) {
+                awaitForwarding(drained);
+            }
+            // The last fifth belongs to the `terminate` of these workers.
+            Duration share = NodeLifecycle.of(node).drain().flushTime();
+            awaitHandlers(drained.staying(), Collections.min(List.of(share, since(begun, allowed))));
         }
-        endWait();
         return outcome.isPresent();
+    }
+
+    /// The rest of a time that has begun earlier.
+    private Duration since(long begunNanos, Duration whole) {
+        return Collections.max(
+                List.of(Duration.ZERO, whole.minusNanos(node.host().clock().nanos() - begunNanos)));
+    }
+
+    /// Gives the replies that have outlived their moves as long as linked work, once. Returns whether there were any.
+    private boolean awaitRelays(List<Pid> all, Duration limit) {
+        List<Pid> relays = all.stream().filter(awaitedRelays::add).toList();
+        long begun = node.host().clock().nanos();
+        for (Pid relay : relays) {
+            Ref monitor = Self.monitor(relay);
+            var _ = Self.receive(Down.class, down -> down.ref().equals(monitor), since(begun, limit));
+        }
+        return !relays.isEmpty();
+    }
+
+    /// Lets the workers that no node has taken finish their messages, each within its time to stop.
+    private void awaitHandlers(List<Entry> staying, Duration limit) {
+        long begun = node.host().clock().nanos();
+        for (Entry worker : staying) {
+            Pid pid = worker.pid().orElseThrow();
+            var _ = Pause.until(
+                    node,
+                    () -> !ProcessAccess.get().wouldInterrupt(node, pid),
+                    since(begun, Collections.min(List.of(limit, worker.spec().shutdown()))));
+        }
     }
 
     /// After a signal the JVM may end next, without stopping the server. Once the peers have answered, they send
@@ -110,8 +159,8 @@ public final class SupervisorDrain implements NodeDrain.Part {
     private synchronized Duration beginWait(Duration limit) {
         charge();
         waits++;
-        timeLeft = Collections.min(List.of(timeLeft, limit));
-        return timeLeft.isNegative() ? Duration.ZERO : timeLeft;
+        Duration allowed = Collections.min(List.of(timeLeft, limit));
+        return allowed.isNegative() ? Duration.ZERO : allowed;
     }
 
     private synchronized void endWait() {

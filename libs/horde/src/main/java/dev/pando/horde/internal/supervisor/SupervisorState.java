@@ -118,6 +118,7 @@ final class SupervisorState {
     private final StartRouter router;
     private final GracefulShutdown shutdown;
     private final Arrivals arrivals;
+    private final StartingNodes starting;
     private final QuorumChanges quorumChanges;
     private final PeerUpdates updates;
     private final Startup startup;
@@ -229,8 +230,10 @@ final class SupervisorState {
                 merges,
                 losers,
                 suspendedStates);
-        this.shutdown =
-                new GracefulShutdown(node, directory, records, peers, children, moves, merges, losers, lostStates);
+        this.starting = new StartingNodes(server, arrivals);
+        this.shutdown = new GracefulShutdown(
+                node, directory, records, peers, children, moves, merges, losers, lostStates, starting);
+
         this.startup =
                 new Startup(node, directory, peers, otherScopes, lostStates, arrivals, SupervisorState::scheduleTick);
         this.requests = new Requests(node, specs, peers, records, moves, children, guard, router, arrivals);
@@ -337,12 +340,20 @@ final class SupervisorState {
                 peers.labels().inherit(absences);
             case SupervisorProtocol.Synced(Sync.KnownScopes known) -> otherScopes.learn(known);
             case SupervisorProtocol.Synced(Sync.Undrained(Pid server)) -> peerChanges.markUndrained(server);
-            case SupervisorProtocol.Synced(Sync.Introduction introduction) -> peerChanges.addServer(introduction);
+            case SupervisorProtocol.Synced(Sync.Introduction introduction) -> {
+                peerChanges.addServer(introduction);
+                if (!peers.sharesScope(introduction)) {
+                    starting.markMet(introduction.server().node());
+                }
+            }
             case SupervisorProtocol.Synced(Sync.News update) -> {
                 peerChanges.extendSync(update.server());
                 updates.apply(update);
             }
-            case SupervisorProtocol.Synced(Sync.Told end) -> peerChanges.completeSync(end);
+            case SupervisorProtocol.Synced(Sync.Told end) -> {
+                peerChanges.completeSync(end);
+                shutdown.offerTo(end.server());
+            }
             case SupervisorProtocol.Replicate(Token of, Sync.News update) -> updates.replicate(of, update);
             case SupervisorProtocol.Replicated(List<Token> of) -> handleEach(of, updates::applyAck);
             case SupervisorProtocol.WaitForQuorum wait -> guard.await(Self.from(wait), wait.budgetNanos());
@@ -365,9 +376,16 @@ final class SupervisorState {
         switch (signal) {
             case Initialized(Pid pid) -> children.markRunning(pid);
             case Exit(Pid pid, ExitReason reason) -> signals.dispatchExit(pid, reason);
-            case Down down -> peerChanges.removeServer(down);
+            case Down down -> {
+                if (!starting.advance(down)) {
+                    peerChanges.removeServer(down);
+                }
+            }
             case NodeUp up -> peerChanges.addNode(up);
-            case NodeDown down -> arrivals.removeNode(down.node());
+            case NodeDown down -> {
+                arrivals.removeNode(down.node());
+                starting.forget(down.node());
+            }
             case Arrivals.Due _ -> arrivals.release();
             case Startup.IntroductionDue _ -> startup.introduce();
             case GracefulShutdown.NodeDrains drains -> beginDrain(drains);
@@ -463,7 +481,7 @@ final class SupervisorState {
     private void beginDrain(GracefulShutdown.NodeDrains drain) {
         rebalancer.stop();
         placer.markStopping();
-        moves.limitToDrain(drain.time());
+
         shutdown.begin(drain);
     }
 

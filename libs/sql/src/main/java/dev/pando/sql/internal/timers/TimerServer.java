@@ -13,6 +13,7 @@ import dev.pando.core.StateStore;
 import dev.pando.core.StateStoreException;
 import dev.pando.core.Step;
 import dev.pando.core.TimerStore;
+import dev.pando.core.internal.lifecycle.Infrastructure;
 import dev.pando.sql.DurableTimers;
 import java.time.Duration;
 
@@ -24,7 +25,7 @@ public record TimerServer(
         String application,
         DurableTimers.Receivers receivers,
         TimerRetries retries)
-        implements GenServer<Cast, TimerServer.State> {
+        implements GenServer<Cast, TimerServer.State>, Infrastructure {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 

@@ -4,6 +4,7 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
 import dev.pando.core.From;
+import dev.pando.core.GenServer;
 import dev.pando.core.HandOver;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
@@ -14,6 +15,7 @@ import dev.pando.core.Self;
 import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
@@ -255,7 +257,7 @@ public final class LocalChildren {
     }
 
     boolean hasInheritedState(Payload key) {
-        return inheritance(key).filter(Inheritance.Of.class::isInstance).isPresent();
+        return inheritance(key).flatMap(PackedState::stateIn).isPresent();
     }
 
     public void launch(Payload key) {
@@ -280,7 +282,7 @@ public final class LocalChildren {
                     .launchWorker(
                             entry.spec(),
                             entry.claim().token(),
-                            local.inheritance.filter(_ -> entry.isHandoff()),
+                            local.inheritance.filter(inherited -> canInherit(entry, inherited)),
                             symptoms.crashCount(entry.id()),
                             areWorkers);
             processes.put(pid, key);
@@ -290,6 +292,14 @@ public final class LocalChildren {
         } catch (IllegalStateException e) {
             failStart(entry, ExitReason.Other.of(String.valueOf(e.getMessage())));
         }
+    }
+
+    /// A new build may have changed the child's kind.
+    private static boolean canInherit(Entry entry, Inheritance inherited) {
+        return entry.isHandoff()
+                || (PackedState.hasOnlyReplies(inherited)
+                        && entry.losesMemory()
+                        && entry.spec().behaviour() instanceof GenServer);
     }
 
     public void markRunning(Pid pid) {
@@ -333,6 +343,10 @@ public final class LocalChildren {
             switch (notice) {
                 case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
                     lostStates.count(id, Loss.mergeFailed(reason));
+                case WorkerNotice.Terminating(Pid worker) ->
+                    Self.sendAfter(
+                            records.get(new Payload(id)).orElseThrow().spec().shutdown(),
+                            new SupervisorProtocol.Overdue(worker));
                 case WorkerNotice.Unsubscribed unsubscribed -> outages.addLostSubscription(id, unsubscribed);
                 case WorkerNotice.Resubscribed(Pid worker, String topic) ->
                     outages.removeLostSubscription(worker, topic);

@@ -4,10 +4,10 @@ import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
 import dev.pando.core.Handoff;
-import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Arrival;
@@ -54,7 +54,9 @@ public final class Adoptions {
 
         static Adoption of(Adopt adopt) {
             return new Adoption(
-                    adopt.from(), adopt.former(), adopt.inheritance().orElse(null) instanceof Inheritance.Of);
+                    adopt.from(),
+                    adopt.former(),
+                    adopt.inheritance().flatMap(PackedState::stateIn).isPresent());
         }
     }
 
@@ -123,7 +125,8 @@ public final class Adoptions {
         if (!Specs.isReadable(spec)) {
             return Optional.of("its spec is " + spec.behaviour());
         }
-        if (!(adopt.inheritance().orElse(null) instanceof Inheritance.Of(Exported state))) {
+        Exported state = adopt.inheritance().flatMap(PackedState::stateIn).orElse(null);
+        if (state == null) {
             return Optional.empty();
         }
         if (!(spec.behaviour() instanceof Handoff)) {

@@ -1,14 +1,17 @@
 package dev.pando.horde.internal.supervisor.moves;
 
+import dev.pando.core.Exported;
 import dev.pando.core.Inheritance;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.internal.supervisor.moves.MoveQueue.Wish;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
@@ -18,7 +21,7 @@ import java.util.Set;
 final class Move {
 
     enum Phase {
-        /// The child is asked for its state, and then handles no more messages.
+        /// The child finishes its work, and exports its state or only its kept replies.
         SUSPENDING,
         /// The child stops here first, because it has no state to move.
         STOPPING,
@@ -31,6 +34,9 @@ final class Move {
     final Optional<Pid> pid;
     final long begunNanos;
     final Ref suspension;
+    final boolean isHandoff;
+    /// The time that the child gets to stop.
+    final Duration shutdown;
     Wish wish;
     /// The server that is asked to adopt the child.
     Pid target;
@@ -58,11 +64,30 @@ final class Move {
         this.wish = wish;
         this.begunNanos = begunNanos;
         this.suspension = suspension;
+        this.isHandoff = entry.isHandoff();
+        this.shutdown = entry.spec().shutdown();
         this.key = entry.key();
         this.target = target;
         this.token = entry.claim().token();
         this.pid = entry.pid();
         this.phase = phase;
+    }
+
+    boolean hasState() {
+        return inheritance.flatMap(PackedState::stateIn).isPresent();
+    }
+
+    /// The serialized state and replies.
+    PackedState packed() {
+        return inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
+                        && state.state().value() instanceof PackedState packed
+                ? packed
+                : PackedState.EMPTY;
+    }
+
+    /// Whether the move waits for a handler that it will interrupt in the end, since it has no state to lose.
+    boolean mayInterrupt() {
+        return phase == Phase.SUSPENDING && !isHandoff && !wish.isOptional();
     }
 
     String id() {

@@ -100,6 +100,10 @@ public final class MoveFlow {
         backlog = 0;
     }
 
+    boolean hasWorkers() {
+        return hasWorkers;
+    }
+
     boolean hasBudget() {
         return bytes < budgetBytes;
     }

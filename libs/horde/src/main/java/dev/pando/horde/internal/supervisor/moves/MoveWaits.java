@@ -21,28 +21,42 @@ public final class MoveWaits {
     /// The wait for a mailbox, and the shortest one for replies.
     private static final long BASE_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    record Deadlines(long repliesNanos, long workNanos) {
+    /// @param handlerNanos when a handler of a child without `Handoff` is interrupted
+    record Deadlines(long repliesNanos, long workNanos, long handlerNanos) {
         Deadlines earliest(Deadlines other) {
             return new Deadlines(
                     repliesNanos + Math.min(0, other.repliesNanos - repliesNanos),
-                    workNanos + Math.min(0, other.workNanos - workNanos));
+                    workNanos + Math.min(0, other.workNanos - workNanos),
+                    handlerNanos + Math.max(0, other.handlerNanos - handlerNanos));
         }
     }
 
     private final Clock clock;
+    private final long drainNanos;
+    private boolean isStopping;
     private long quarterNanos;
     private long endNanos;
 
     public MoveWaits(Clock clock, Duration drain, Duration defaultDrain) {
         this.clock = clock;
-        this.quarterNanos = nanos(drain.isZero() ? defaultDrain : drain) / 4;
+        this.drainNanos = nanos(drain.isZero() ? defaultDrain : drain);
+        this.quarterNanos = drainNanos / 4;
         this.endNanos = clock.nanos() + Node.FOREVER.toNanos();
     }
 
     /// @param drain the time that is left for all moves
     void limitToDrain(Duration drain) {
-        quarterNanos = Math.min(quarterNanos, nanos(drain) / 4);
-        endNanos = capped(clock.nanos() + 3 * quarterNanos);
+        isStopping = true;
+        quarterNanos = Math.min(drainNanos, nanos(drain)) / 4;
+        endNanos = clock.nanos() + 3 * quarterNanos;
+    }
+
+    /// How long a child without `Handoff` may still take for its handlers: at least its time to stop. A shutdown
+    /// interrupts them only at its end.
+    Duration forHandlers(Move move) {
+        long until = move.wish.deadlines().handlerNanos() - move.begunNanos;
+        long left = Math.max(until, nanos(move.shutdown)) - (clock.nanos() - move.begunNanos);
+        return isStopping ? Node.FOREVER : Duration.ofNanos(Math.max(0, left));
     }
 
     /// After this time, a move that begins now overtakes its child's mailbox.
@@ -61,13 +75,16 @@ public final class MoveWaits {
     Deadlines deadlines(Optional<Duration> timeout) {
         long quarterOfCaller = nanos(timeout.orElse(Node.FOREVER)) / 4;
         return new Deadlines(
-                clock.nanos() + Math.min(quarterNanos, 2 * quarterOfCaller), clock.nanos() + 3 * quarterOfCaller);
+                clock.nanos() + Math.min(quarterNanos, 2 * quarterOfCaller),
+                clock.nanos() + 3 * quarterOfCaller,
+                clock.nanos()
+                        + timeout.map(time -> nanos(time) - nanos(time) / 10).orElse(drainNanos));
     }
 
-    Export export(Export.Turn turn, long begunNanos, Deadlines deadlines) {
+    Export export(Export.Turn turn, long begunNanos, Deadlines deadlines, boolean relaysReplies) {
         long replies = Math.max(baseNanos(), deadlines.repliesNanos() - begunNanos);
         long work = Math.clamp(deadlines.workNanos() - begunNanos, baseNanos(), 3 * quarterNanos);
-        return new Export(turn, capped(begunNanos + replies), capped(begunNanos + work));
+        return new Export(turn, capped(begunNanos + replies), capped(begunNanos + work), relaysReplies);
     }
 
     boolean isPastReplies(Export export) {

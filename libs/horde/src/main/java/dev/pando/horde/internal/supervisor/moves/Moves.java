@@ -4,6 +4,7 @@ import dev.pando.core.BackOff;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
+import dev.pando.core.GenServer;
 import dev.pando.core.HandOver;
 import dev.pando.core.Handoff;
 import dev.pando.core.Inheritance;
@@ -20,14 +21,12 @@ import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
-import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.moves.Move.Phase;
 import dev.pando.horde.internal.supervisor.moves.MoveQueue.Wish;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
-import dev.pando.horde.internal.supervisor.protocol.Owner;
 import dev.pando.horde.internal.supervisor.protocol.StopReasons;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Adopt;
@@ -36,6 +35,7 @@ import dev.pando.horde.internal.supervisor.replication.Outbox;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -48,7 +48,8 @@ import org.slf4j.event.Level;
 
 /// Hands children of this node over to other nodes. Confined to the server's process.
 ///
-/// 1. A child whose behaviour is a [Handoff] is suspended, and its state is exported. Any other child is stopped.
+/// 1. A server finishes its work, and exports its kept replies. If it is a [Handoff], it also exports its state, and
+///    is suspended. Any other child is stopped, a server between two messages.
 /// 2. The other node claims the child, starts it, and confirms that.
 /// 3. This node gives up its claim and the process.
 ///
@@ -73,9 +74,6 @@ public final class Moves {
 
     /// Beyond this backlog, other nodes learn only of the end of each move, and not of its beginning.
     private static final int ANNOUNCED_BACKLOG_MAX = 256;
-
-    /// A larger state gains nothing from a batch.
-    private static final int BATCHED_STATE_BYTES_MAX = 4_096;
 
     /// Timer: see [MoveFlow#skipIfBusy] and [MoveFlow#expire]. The moves of a batch share their timers, which would
     /// otherwise outnumber their messages.
@@ -148,13 +146,16 @@ public final class Moves {
     /// Knows a move by the id of its suspension.
     private final MoveFlow flow;
     private final MoveWaits waits;
-    private final StateMessages states;
-    private final Outbox outbox;
+    private final Offers offers;
     /// The moves whose wait is over, and that need their reservations again.
     private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
     private final List<Pid> released = new ArrayList<>();
 
+    /// The processes that wait for the replies that have outlived the moves of a drain.
+    private final List<Pid> relays = new ArrayList<>();
+
+    private boolean keepsMemory;
     private long steps;
 
     public Moves(
@@ -172,8 +173,7 @@ public final class Moves {
         this.flow = flow;
         this.queue = new MoveQueue(node.host().clock(), context, this::advance);
         this.waits = waits;
-        this.states = states;
-        this.outbox = outbox;
+        this.offers = new Offers(node, context, states, outbox);
         this.timeout = timeout;
         this.lostStates = lostStates;
         this.eventLog = eventLog;
@@ -220,13 +220,20 @@ public final class Moves {
     /// Shortens the waits for busy children, because the node stops.
     ///
     /// @param drain the time that is left for all moves
-    public void limitToDrain(Duration drain) {
+    /// @param keepsMemory whether the children that would lose their memory stay for now
+    public void limitToDrain(Duration drain, boolean keepsMemory) {
         waits.limitToDrain(drain);
+        this.keepsMemory = keepsMemory;
+    }
+
+    /// Whether the drain moves a child now.
+    public boolean isDrained(Entry entry) {
+        return entry.mayLeave() && !(keepsMemory && entry.losesMemory());
     }
 
     /// Queues a child for a move if this node is draining and the child may move.
     public void wantIfLeaving(Entry entry) {
-        if (context.isLeaving() && entry.mayLeave()) {
+        if (context.isLeaving() && isDrained(entry)) {
             want(entry.key(), Optional.empty(), Optional.empty());
             advance();
         }
@@ -303,6 +310,11 @@ public final class Moves {
         return all;
     }
 
+    public List<Pid> relays() {
+        relays.removeIf(relay -> !node.isHere(relay) || !node.isAlive(relay));
+        return List.copyOf(relays);
+    }
+
     /// Begins the moves that had to wait for a former owner or a target. Called after each update from a peer.
     public void advanceAfterUpdate() {
         queue.retryEarly();
@@ -331,15 +343,17 @@ public final class Moves {
     }
 
     private Move begin(Entry entry, Wish wish, Pid target) {
-        boolean stateful = entry.spec().behaviour() instanceof Handoff && entry.state() == ChildState.RUNNING;
         boolean running = entry.state() == ChildState.RUNNING;
-        Phase phase = stateful ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
+        // A shard finishes its work in `terminate`, and a plain process has no point between two messages.
+        boolean exports = running
+                && (entry.isHandoff() || (flow.hasWorkers() && entry.spec().behaviour() instanceof GenServer));
+        Phase phase = exports ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
         Move move = new Move(entry, target, wish, now(), node.newRef(), phase);
         move.inheritance = context.inheritance(entry);
         open.put(entry.key(), move);
-        flow.reserve(move.suspension, move.target, stateful, queue.size());
+        flow.reserve(move.suspension, move.target, exports && move.isHandoff, queue.size());
         Entry leaving = context.markHandingOver(
-                entry, stateful ? entry.pid() : Optional.empty(), !stateful || queue.size() < ANNOUNCED_BACKLOG_MAX);
+                entry, exports ? entry.pid() : Optional.empty(), !exports || queue.size() < ANNOUNCED_BACKLOG_MAX);
         enter(move, phase);
         switch (phase) {
             case SUSPENDING -> suspend(move);
@@ -347,13 +361,6 @@ public final class Moves {
             case ADOPTING -> send(leaving, move);
         }
         return move;
-    }
-
-    private Arrival.Cause cause(Optional<NodeName> wished) {
-        if (context.isLeaving()) {
-            return Arrival.Cause.DRAINED;
-        }
-        return wished.isPresent() ? Arrival.Cause.MOVED : Arrival.Cause.REDISTRIBUTED;
     }
 
     private Optional<Pid> another(Entry entry, Set<NodeName> without) {
@@ -384,14 +391,19 @@ public final class Moves {
     }
 
     private Export export(Move move) {
-        return waits.export(move.turn, move.begunNanos, move.wish.deadlines());
+        return waits.export(
+                move.turn,
+                move.begunNanos,
+                move.wish.deadlines(),
+                node.understands(move.target.node(), Feature.MOVED_REPLIES));
     }
 
     /// A target of release 0.5 would handle an unanswered call again.
     private boolean mayAbandonReplies(Move move) {
         NodeName target = move.target.node();
         return !move.wish.isOptional()
-                && (node.understands(target, Feature.PACKED_STATES)
+                && (!move.isHandoff
+                        || node.understands(target, Feature.PACKED_STATES)
                         || context.server(target).isEmpty());
     }
 
@@ -400,6 +412,9 @@ public final class Moves {
             Move move = open.get(due.key());
             if (move != null && move.step == due.step()) {
                 move.turn = Export.Turn.NEXT;
+                if (move.mayInterrupt()) {
+                    Self.sendAfter(waits.forHandlers(move), new SupervisorProtocol.MoveOverdue(move.id(), move.step));
+                }
                 if (!move.isRetryScheduled) {
                     exportsDue.add(due);
                 }
@@ -425,11 +440,42 @@ public final class Moves {
             return;
         }
         switch (outcome) {
+            case HandOver.Outcome.Taken(Exported replies) when !move.isHandoff -> retire(move, replies);
             case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
             case HandOver.Outcome.Refused(ExitReason.Overloaded reason) -> retryExportLater(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
         }
+    }
+
+    /// Stops a server without [Handoff] after its mailbox. From now on, requests wait for its successor.
+    private void retire(Move move, Exported replies) {
+        move.inheritance = Optional.of(new Inheritance.Of(replies));
+        Pid pid = beginStop(move);
+        ProcessAccess.get().retire(node, pid, StopReasons.MOVE);
+        Self.sendAfter(
+                Collections.max(List.of(waits.forHandlers(move), move.shutdown)), new SupervisorProtocol.Overdue(pid));
+    }
+
+    private Pid beginStop(Move move) {
+        enter(move, Phase.STOPPING);
+        context.mine(move.key).ifPresent(entry -> context.markHandingOver(entry, Optional.empty(), true));
+        return move.pid.orElseThrow();
+    }
+
+    private void interrupt(Move move, Pid pid) {
+        eventLog.add(
+                Level.WARN,
+                "interrupts",
+                move.id(),
+                "its handler has outlasted the time for its move, and may run again on another node");
+        boolean hadItsTime = Duration.ofNanos(now() - move.begunNanos).compareTo(move.shutdown) >= 0;
+        Self.exit(pid, hadItsTime ? ExitReason.killed() : StopReasons.MOVE);
+    }
+
+    /// Ends the children without [Handoff] that are still busy when the supervisor stops.
+    public void interruptAll() {
+        open.values().stream().filter(Move::mayInterrupt).forEach(move -> interrupt(move, move.pid.orElseThrow()));
     }
 
     private void retryExportLater(Move move, ExitReason reason) {
@@ -527,13 +573,8 @@ public final class Moves {
         }
         // Replicate pending changes first, so that no earlier update about the child arrives after this message.
         context.flushIfChanged(move.key);
-        long bytes = stateBytes(move);
-        flow.markSent(move.suspension, move.target, bytes, now());
-        if (bytes <= BATCHED_STATE_BYTES_MAX
-                && node.understands(move.target.node(), Feature.WORKER_BATCHES)
-                && node.understands(move.target.node(), Feature.PACKED_STATES)) {
-            outbox.send(move.target, offer(entry, move, move.inheritance));
-        } else {
+        flow.markSent(move.suspension, move.target, move.packed().bytes(), now());
+        if (!offers.sendInBatch(entry, move)) {
             sendAlone(entry, move);
         }
     }
@@ -548,18 +589,10 @@ public final class Moves {
 
     private void sendAlone(Entry entry, Move move) {
         try {
-            if (move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)) {
-                states.send(
-                        move.target,
-                        entry.id(),
-                        state,
-                        sent -> offer(entry, move, Optional.of(new Inheritance.Of(sent))));
-            } else {
-                outbox.sendNow(move.target, offer(entry, move, move.inheritance));
-            }
+            offers.sendAlone(entry, move);
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
-            if (context.isLeaving() && hasState(move)) {
+            if (context.isLeaving() && move.hasState()) {
                 lostStates.logDropped(move.id(), why);
                 adopt(move, new Inheritance.Lost(why));
             } else {
@@ -568,42 +601,13 @@ public final class Moves {
         }
     }
 
-    private Adopt offer(Entry entry, Move move, Optional<Inheritance> inheritance) {
-        Optional<CrashSummary> crashes =
-                context.crashes(entry).filter(_ -> node.understands(move.target.node(), Feature.WORKER_ACTIVITY));
-        return new Adopt(entry, inheritance, Self.pid(), merged(move), Optional.of(cause(move.wish.to())), crashes);
-    }
-
-    /// The ids of all states that the child includes when it starts on the target, with the exported one. They
-    /// prevent a double merge: if another copy wins meanwhile, this node also sends that copy the exported state.
-    private List<Ref> merged(Move move) {
-        if (!hasState(move)) {
-            return List.of();
-        }
-        List<Ref> merged = new ArrayList<>(move.pid.isPresent() ? context.mergedBy(move.pid.get()) : List.of());
-        merged.add(move.suspension);
-        return merged;
-    }
-
     /// The state of a child that was exported for its move.
     public record Taken(Ref id, Exported state) {}
 
     public Optional<Taken> taken(Payload key) {
-        Move move = open.get(key);
-        return move != null && move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
-                ? Optional.of(new Taken(move.suspension, state))
-                : Optional.empty();
-    }
-
-    private static long stateBytes(Move move) {
-        return move.inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
-                        && state.state().value() instanceof PackedState packed
-                ? packed.bytes()
-                : 0;
-    }
-
-    private static boolean hasState(Move move) {
-        return move.inheritance.orElse(null) instanceof Inheritance.Of;
+        return Optional.ofNullable(open.get(key))
+                .flatMap(move ->
+                        move.inheritance.flatMap(PackedState::stateIn).map(state -> new Taken(move.suspension, state)));
     }
 
     /// Completes a move. Call [#advance] afterwards, once for a whole batch.
@@ -617,7 +621,10 @@ public final class Moves {
             return false;
         }
         flow.markAnswered(move.suspension, now());
-        reportRestored(move, now);
+        offers.reportRestored(move, now);
+        if (context.isLeaving()) {
+            relays.addAll(move.packed().lateReplies().values());
+        }
         close(move);
         if (mine != null) {
             context.giveUp(mine, now);
@@ -630,16 +637,6 @@ public final class Moves {
         }
         queue.finish(move.key);
         return true;
-    }
-
-    private void reportRestored(Move move, Entry now) {
-        for (NodeName failed : move.failedOn) {
-            if (hasState(move) && node.understands(failed, Feature.COMPLETE_MOVES)) {
-                context.server(failed)
-                        .ifPresent(server ->
-                                outbox.send(server, new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now))));
-            }
-        }
     }
 
     /// Offers a refused child again, or aborts its move.
@@ -683,7 +680,7 @@ public final class Moves {
             enter(move, Phase.ADOPTING);
             move.refusedBy.clear();
             Self.sendAfter(ROUND.delay(move.rounds++), new SupervisorProtocol.OfferAgain(move.id(), move.step));
-        } else if (hasState(move)
+        } else if (move.hasState()
                 && !move.failedOn.isEmpty()
                 && another(entry.get(), Set.of()).isPresent()) {
             lostStates.logDropped(move.id(), reason);
@@ -711,7 +708,17 @@ public final class Moves {
     /// the target may be about to start the child. If the target is lost instead, this node learns of that.
     public void abortIfOverdue(String id, long step) {
         Move move = open.get(new Payload(id));
-        if (move != null && move.step == step && !context.isLeaving()) {
+        if (move == null || move.step != step) {
+            return;
+        }
+        if (move.mayInterrupt()) {
+            Duration left = waits.forHandlers(move);
+            if (left.isZero()) {
+                interrupt(move, beginStop(move));
+            } else {
+                Self.sendAfter(left, new SupervisorProtocol.MoveOverdue(id, step));
+            }
+        } else if (!context.isLeaving()) {
             if (move.phase != Phase.SUSPENDING) {
                 abandonOffer(move, new ExitReason.Timeout(timeout));
             } else if (move.hasAnswered || move.isRetryScheduled) {

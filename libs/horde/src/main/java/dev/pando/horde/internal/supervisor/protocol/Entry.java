@@ -1,6 +1,7 @@
 package dev.pando.horde.internal.supervisor.protocol;
 
 import dev.pando.core.ChildSpec;
+import dev.pando.core.DurableServer;
 import dev.pando.core.Handoff;
 import dev.pando.core.HybridClock;
 import dev.pando.core.Pid;
@@ -134,6 +135,11 @@ public record Entry(
     /// Whether the child has a `merge` method of its own.
     public boolean hasMerge() {
         return isHandoff() && OVERRIDES_MERGE.get(spec.behaviour().getClass());
+    }
+
+    /// Whether a move would erase what the child has in memory.
+    public boolean losesMemory() {
+        return !isHandoff() && !(spec.behaviour() instanceof DurableServer);
     }
 
     private boolean hasReadableSpec() {

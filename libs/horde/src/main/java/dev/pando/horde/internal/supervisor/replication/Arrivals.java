@@ -5,21 +5,27 @@ import static java.util.Objects.requireNonNull;
 import dev.pando.cluster.Cluster;
 import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.core.Down;
+import dev.pando.core.ExitReason;
 import dev.pando.core.Name;
 import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.internal.lifecycle.Join;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.wire.Feature;
 import dev.pando.horde.Scope;
 import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -30,7 +36,8 @@ import java.util.function.Predicate;
 /// tree, and a second one then reports whether its server is missing.
 ///
 /// A server that knows its cluster waits only so that the new node gets its share, and for at most half of a caller's
-/// time. A server that is new itself must wait in full, because the child may be among those records.
+/// time. A server that is new itself must wait in full, because the child may be among those records. A serving one
+/// does not wait for the start of a tree at all, unless its program has just called `awaitMembers`.
 public final class Arrivals {
 
     private static final Duration BRIEF_TIMEOUT = Duration.ofSeconds(2);
@@ -39,6 +46,9 @@ public final class Arrivals {
     private static final Duration RECORDS_TIMEOUT = Duration.ofMillis(500);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    /// No process has this name. If its monitor fires before an earlier one, the process of that one exists.
+    private static final Name BARRIER = new Name("pando.supervisor-barrier");
 
     /// Timer: a wait may be over.
     public record Due() implements Notice {}
@@ -60,6 +70,10 @@ public final class Arrivals {
     private final Map<NodeName, Long> connectedNanos;
     private final Map<NodeName, Awaited> awaited = new TreeMap<>();
     private final List<Waiting> waiting = new ArrayList<>();
+    private final Map<Ref, NodeName> barriers = new HashMap<>();
+    /// The nodes whose barrier has fired. Their trees are starting for as long as their first monitor has not.
+    private final Set<NodeName> pastBarrier = new HashSet<>();
+    private OptionalLong introducedNanos = OptionalLong.empty();
 
     public Arrivals(Cluster cluster, Name server, Peers peers, ChildDirectory directory, Optional<Scope> scope) {
         this.cluster = cluster;
@@ -79,12 +93,16 @@ public final class Arrivals {
 
     /// Notes the nodes that have connected. A caller may see one before its `NodeUp` has arrived here.
     public void refresh() {
+        introducedNanos = OptionalLong.of(introducedNanos.orElse(now()));
         for (NodeName other : cluster.nodes()) {
             if (connectedNanos.putIfAbsent(other, now()) == null
                     && isWanted.test(other)
                     && peers.on(other).isEmpty()) {
                 Ref monitor = Self.monitor(ClusterAccess.STARTING.on(other));
                 awaited.put(other, new Awaited(monitor, now(), peers.count() == 0 || peers.isJoining(), false));
+                if (now() - introducedNanos.getAsLong() >= BRIEF_TIMEOUT.toNanos()) {
+                    barriers.put(Self.monitor(BARRIER.on(other)), other);
+                }
             }
         }
     }
@@ -97,11 +115,20 @@ public final class Arrivals {
 
     public void removeNode(NodeName other) {
         connectedNanos.remove(other);
+        pastBarrier.remove(other);
         expectNothingFrom(other);
     }
 
     /// Returns whether the monitor was one of this class.
     public boolean advanceWait(Down down) {
+        NodeName probed = barriers.remove(down.ref());
+        if (probed != null) {
+            if (down.reason() instanceof ExitReason.NoProcess) {
+                pastBarrier.add(probed);
+                release();
+            }
+            return true;
+        }
         for (NodeName other : List.copyOf(awaited.keySet())) {
             Awaited one = requireNonNull(awaited.get(other));
             if (one.monitor().equals(down.ref())) {
@@ -126,13 +153,29 @@ public final class Arrivals {
     /// Runs a caller's start now, or after the wait.
     public void await(long budgetNanos, Runnable start) {
         refresh();
-        if (awaited.isEmpty()) {
+        if (!delaysStarts()) {
             start.run();
         } else {
             long nanos = Math.min(budgetNanos / 2, BRIEF_TIMEOUT.toNanos());
             waiting.add(new Waiting(now() + nanos, start));
             Self.sendAfter(Duration.ofNanos(nanos), new Due());
         }
+    }
+
+    private boolean delaysStarts() {
+        return !awaited.isEmpty()
+                && (NodeLifecycle.of(cluster.node()).join().hasAwaitedMembersWithin(BRIEF_TIMEOUT)
+                        || awaited.entrySet().stream()
+                                .anyMatch(one -> one.getValue().hasStarted()
+                                        || !pastBarrier.contains(one.getKey())
+                                        || peers.on(one.getKey()).isPresent()));
+    }
+
+    /// The connected nodes that may yet run this supervisor, and have not introduced it.
+    public List<NodeName> unmet() {
+        return cluster.nodes().stream()
+                .filter(other -> isWanted.test(other) && peers.on(other).isEmpty())
+                .toList();
     }
 
     /// Runs the starts whose waits are over. Also called every second.
@@ -146,7 +189,8 @@ public final class Arrivals {
             return isOver;
         });
         if (awaited.values().stream().noneMatch(Awaited::isEssential)) {
-            Predicate<Waiting> isDue = one -> awaited.isEmpty() || now - one.untilNanos() >= 0;
+            boolean delays = delaysStarts();
+            Predicate<Waiting> isDue = one -> !delays || now - one.untilNanos() >= 0;
             List<Waiting> due = waiting.stream().filter(isDue).toList();
             waiting.removeIf(isDue);
             due.forEach(one -> one.start().run());

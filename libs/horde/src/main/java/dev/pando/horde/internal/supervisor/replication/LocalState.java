@@ -52,7 +52,8 @@ public sealed interface LocalState {
             case Claimed _ -> false;
             case Starting _, Pending _, Suspended _ -> !(this instanceof Terminating);
             case Running _ -> keepsProcess && (this instanceof Starting || this instanceof Moving);
-            case Moving _ -> this instanceof Running || this instanceof Pending;
+            case Moving(Optional<Pid> pid) ->
+                this instanceof Running || (pid.isEmpty() && (this instanceof Pending || this instanceof Moving));
             case Paused _ ->
                 this instanceof Running || this instanceof Moving || this instanceof Claimed || this instanceof Pending;
             case Terminating _ -> keepsProcess && !(this instanceof Moving);

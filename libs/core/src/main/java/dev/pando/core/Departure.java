@@ -1,0 +1,240 @@
+package dev.pando.core;
+
+import dev.pando.core.HandOver.Order.Suspend;
+import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.internal.server.PackedState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// Decides when a server is free to move. Only the server's own process uses it, except where a member says otherwise.
+///
+/// **Problem.** A server whose deferred replies overlap is never free. But holding new calls back can deadlock, because
+/// a reply may need a later message, and a long poll looks like slow work.
+///
+/// **Approach.** The server holds back only the types of call to which it owes a reply, and only while that can free
+/// it: in the first and the last second of its wait for replies, and then if its linked work has proven to end. Any
+/// other message passes.
+///
+/// **Invariant.** A held call has had no effect, so the successor may handle it.
+final class Departure {
+
+    private static final long HOLD_NANOS = Duration.ofSeconds(1).toNanos();
+    /// A hold takes at most one of so many shares of the time that a caller has left.
+    private static final int CALLER_SHARES = 4;
+
+    /// The order that overtakes the messages in the mailbox. Any thread may set it.
+    final AtomicReference<@Nullable Suspend> urgent = new AtomicReference<>();
+
+    final LinkedWork linkedWork;
+
+    private final LocalProcess self;
+    private final List<Request> held = new ArrayList<>(0);
+    private Stage stage = new Serving();
+
+    private sealed interface Stage {}
+
+    private record Serving() implements Stage {}
+
+    /// The server has refused an order, and waits to become free.
+    private static final class Waiting implements Stage {
+        final long sinceNanos;
+        final Set<Class<?>> owedTypes = new HashSet<>();
+        Suspend order;
+        /// No call is held until then.
+        long admitsUntilNanos;
+        Self.@Nullable Timer timer;
+        long timerNanos;
+
+        Waiting(Suspend order, long now) {
+            this.order = order;
+            this.sinceNanos = now;
+            this.admitsUntilNanos = now;
+        }
+    }
+
+    /// The kept replies are exported, so the server must not handle another request with an id.
+    private record Closed(Suspend order, Map<Ref, Pid> relays) implements Stage {}
+
+    Departure(LocalProcess self) {
+        this.self = self;
+        this.linkedWork = new LinkedWork(self);
+    }
+
+    /// Whether the server must refuse an order for now. It then begins to hold calls back.
+    boolean mustWait(Suspend order, @Nullable Answers answers) {
+        List<Request> open = openCalls();
+        boolean owesReplies = !open.isEmpty() || (answers != null && answers.areOwed());
+        Export when = order.when().orElse(null);
+        if (when == null) {
+            return owesReplies;
+        }
+        boolean isWorking = linkedWork.isRunning(answers);
+        boolean waits = (owesReplies && !isPastReplies(order))
+                || (now() - when.workUntilNanos() < 0 && (isWorking || wouldLoseMessages(order)));
+        if (waits && !isClosed()) {
+            Waiting waiting = stage instanceof Waiting known ? known : new Waiting(order, now());
+            waiting.order = order;
+            open.forEach(request -> waiting.owedTypes.add(request.message().getClass()));
+            stage = waiting;
+        }
+        return waits;
+    }
+
+    private List<Request> openCalls() {
+        if (!self.hasOpen()) {
+            return List.of();
+        }
+        Set<Request> unhandled = new HashSet<>(held);
+        return self.relations().open().stream()
+                .filter(request -> !unhandled.contains(request))
+                .toList();
+    }
+
+    private boolean wouldLoseMessages(Suspend order) {
+        return order.isUrgent()
+                && self.behaviour instanceof Handoff
+                && !Suspension.canForwardMailbox(self, isPastReplies(order));
+    }
+
+    boolean isPastReplies(Suspend order) {
+        return order.when()
+                .filter(when -> now() - when.repliesUntilNanos() >= 0)
+                .isPresent();
+    }
+
+    // ---- held calls
+
+    /// Holds a new call back if it would delay the move, and returns whether it did.
+    boolean holds(Request request) {
+        boolean holds = switch (stage) {
+            case Serving _ -> false;
+            case Waiting waiting -> holds(waiting, request);
+            case Closed _ -> request.id() != null;
+        };
+        if (holds) {
+            held.add(request);
+            self.node.calls().keep(self, request);
+        }
+        return holds;
+    }
+
+    private boolean holds(Waiting waiting, Request request) {
+        long now = now();
+        long nanos = holdEnd(waiting, now) - now;
+        Request.Repeatable repeatable = request.repeatable();
+        boolean reachesSuccessor = repeatable != null || self.behaviour instanceof Handoff;
+        if (nanos <= 0
+                || now - waiting.admitsUntilNanos < 0
+                || !reachesSuccessor
+                || !waiting.owedTypes.contains(request.message().getClass())) {
+            return false;
+        }
+        nanos = Math.min(nanos, repeatable == null ? HOLD_NANOS : (repeatable.untilNanos() - now) / CALLER_SHARES);
+        if (waiting.timer == null || now + nanos - waiting.timerNanos < 0) {
+            cancelTimer();
+            waiting.timerNanos = now + nanos;
+            waiting.timer = ProcessTimer.ofOthers(
+                    self, Duration.ofNanos(nanos), () -> self.deliver(new HandOver.Order.EndHold()));
+        }
+        return true;
+    }
+
+    /// The end of the period of holding that includes a time; that time itself outside of such a period.
+    private long holdEnd(Waiting waiting, long at) {
+        Export when = waiting.order.when().orElseThrow();
+        long forReplies = when.repliesUntilNanos() - at;
+        if (at - waiting.sinceNanos < HOLD_NANOS) {
+            return waiting.sinceNanos + HOLD_NANOS;
+        }
+        if (forReplies > 0) {
+            return forReplies < HOLD_NANOS ? when.repliesUntilNanos() : at;
+        }
+        return linkedWork.hasWorkFrom(waiting.sinceNanos) ? at : when.workUntilNanos();
+    }
+
+    /// Releases the held calls, and returns the refused order if the server has become free for it.
+    Optional<Suspend> endHold(@Nullable Answers answers) {
+        if (!(stage instanceof Waiting waiting)) {
+            return Optional.empty();
+        }
+        cancelTimer();
+        waiting.admitsUntilNanos = holdEnd(waiting, waiting.timerNanos - 1);
+        return Optional.of(waiting.order).filter(order -> !mustWait(order, answers));
+    }
+
+    private void cancelTimer() {
+        if (stage instanceof Waiting waiting && waiting.timer != null) {
+            waiting.timer.cancel();
+            waiting.timer = null;
+        }
+    }
+
+    /// Removes the calls whose hold has ended. A [Suspension] takes those of a server with [Handoff].
+    List<Request> takeReleased() {
+        boolean isHolding = switch (stage) {
+            case Serving _ -> false;
+            case Waiting waiting -> waiting.timer != null;
+            case Closed _ -> !(self.behaviour instanceof Handoff);
+        };
+        if (isHolding || held.isEmpty()) {
+            return List.of();
+        }
+        List<Request> released = List.copyOf(held);
+        held.clear();
+        return released;
+    }
+
+    // ---- after the export
+
+    /// Exports the kept replies together with the rest.
+    ///
+    /// @param rest has no answers yet
+    PackedState close(Suspend order, PackedState rest, @Nullable Answers answers, @Nullable Object state) {
+        Map<Ref, Pid> relays = answers != null && order.when().orElseThrow().relaysReplies()
+                ? LateReplies.startRelays(self, answers, state)
+                : Map.of();
+        List<PackedState.Answer> kept = answers == null ? List.of() : answers.pack();
+        cancelTimer();
+        stage = isClosed() ? stage : new Closed(order, relays);
+        return new PackedState(rest.state(), kept, rest.subscriber(), rest.broadcasts(), relays);
+    }
+
+    boolean isClosed() {
+        return stage instanceof Closed;
+    }
+
+    /// Whether the export has used up the wait for replies.
+    boolean isOverdue() {
+        return stage instanceof Closed closed && isPastReplies(closed.order());
+    }
+
+    /// Whether the successor will get the reply to a request.
+    boolean isRelayed(Request request) {
+        return stage instanceof Closed closed
+                && request.id() != null
+                && closed.relays().containsKey(request.id());
+    }
+
+    /// Serves all calls again, if this is the move for which the server has stopped.
+    void cancel(Ref move) {
+        urgent.updateAndGet(order -> order != null && order.id().equals(move) ? null : order);
+        if (stage instanceof Waiting waiting && waiting.order.id().equals(move)) {
+            cancelTimer();
+            stage = new Serving();
+        } else if (stage instanceof Closed closed && closed.order().id().equals(move)) {
+            closed.relays().values().forEach(relay -> self.node.exit(relay, ExitReason.shutdown()));
+            stage = new Serving();
+        }
+    }
+
+    private long now() {
+        return self.node.host().clock().nanos();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.pando.core.wire;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Searches a value that need not be serializable, breadth first. It reads fields and the JDK's containers.
+final class ValueSearch {
+
+    private static final int DEPTH_MAX = 8;
+    /// A value may refer to a service, and so to most of the heap.
+    private static final int OBJECTS_MAX = 10_000;
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return Stream.<Class<?>>iterate(type, one -> !isOfJdk(one), Class::getSuperclass)
+                    .flatMap(one -> Stream.of(one.getDeclaredFields()))
+                    .filter(field -> !Modifier.isStatic(field.getModifiers())
+                            && !field.getType().isPrimitive()
+                            && field.trySetAccessible())
+                    .toList();
+        }
+    };
+
+    static <T> List<T> find(Class<T> type, Object value) {
+        List<T> found = new ArrayList<>();
+        List<Object> level = List.of(value);
+        for (int depth = 0; depth <= DEPTH_MAX && !level.isEmpty(); depth++) {
+            List<Object> next = new ArrayList<>();
+            // An equal share for each, so that a large collection hides no small one.
+            int share = OBJECTS_MAX / level.size() + 1;
+            for (Object one : level) {
+                if (type.isInstance(one)) {
+                    found.add(type.cast(one));
+                } else {
+                    addParts(one, share, next);
+                }
+            }
+            level = next.subList(0, Math.min(next.size(), 2 * OBJECTS_MAX));
+        }
+        return found;
+    }
+
+    private static void addParts(Object value, int elementsMax, List<Object> parts) {
+        try {
+            elementsOf(value).filter(Objects::nonNull).limit(elementsMax).forEach(parts::add);
+            for (Field field : FIELDS.get(value.getClass())) {
+                Optional.ofNullable(field.get(value)).ifPresent(parts::add);
+            }
+        } catch (IllegalAccessException | RuntimeException | LinkageError _) {
+            // Another thread changes the collection, or the class of a field is missing. The search skips the rest.
+        }
+    }
+
+    private static Stream<?> elementsOf(Object value) {
+        return switch (value) {
+            case Object[] array -> Arrays.stream(array);
+            case Optional<?> optional -> optional.stream();
+            case Collection<?> elements when isOfJdk(value.getClass()) -> elements.stream();
+            case Map<?, ?> map
+            when isOfJdk(value.getClass()) ->
+                map.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()));
+            default -> Stream.empty();
+        };
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        return type.getName().startsWith("java.");
+    }
+
+    private ValueSearch() {}
+}
