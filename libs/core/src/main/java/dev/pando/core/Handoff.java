@@ -20,8 +20,8 @@ package dev.pando.core;
 /// go to its successor. If the move fails, the process handles them itself.
 ///
 /// A move waits for the server's deferred replies: by default 5 seconds, and up to 15 while a process lives that the
-/// call's handler has linked. A call that is still unanswered then fails with an [ExitReason.Other], and its request
-/// never runs again.
+/// call's handler has linked. A callback may answer a router's call even after the move. A call that needs the old
+/// process fails with an [ExitReason.Other]. No request runs again.
 ///
 /// The move transfers only the state and the answers to requests with an id ([Node#callOnce]). The successor can
 /// change the state's lists, sets and maps. Set up names, subscriptions, links, monitors and timers again in

@@ -252,7 +252,8 @@ public final class DistributedSupervisor implements Supervisable {
 
     /// Runs the supervisor on this node. Put it after the cluster in a supervision tree.
     ///
-    /// `node.close()` and a signal hand the workers of all supervisors over before any part of the tree stops. A
+    /// `node.close()` and a signal hand the workers of all supervisors over before any part of the tree stops. If a
+    /// later child has a `terminate`, `node.close()` leaves the workers without `Handoff` until that has run. A
     /// supervisor that stops alone hands over its own. Workers that no node has taken in time, see
     /// [SupervisorOptions], are stopped, and start again elsewhere.
     @Override
@@ -410,8 +411,9 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     /// Moves a worker to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
-    /// it is stopped, and started with `init`. It stays on that node until a failover, a drain or a redistribution
-    /// moves it. If the node has just connected, this waits for its supervisor, for at most half of the timeout.
+    /// it is stopped between two messages, and started with `init`; a handler that takes nine tenths of the timeout is
+    /// interrupted. It stays on that node until a failover, a drain or a redistribution moves it. If the node has just
+    /// connected, this waits for its supervisor, for at most half of the timeout.
     ///
     /// @return `false` if there is no such worker, or if the node does not accept it in time. The worker then stays
     ///     where it was.

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 /// @param handOver how long the move of one worker may take once the worker is suspended. After that it resumes on
 ///     its old node. When a node stops, `drain` limits this instead.
 /// @param drain how long a stopping node hands over its workers before it stops the rest; 0 to hand over none.
-///     The default deadline of the node's shutdown grows with it
+///     The default deadline of the node's shutdown grows with it. With the default, moves also use the rest of that
+///     deadline
 /// @param passivateAfter how long a worker may be idle before it is passivated; 0 for never. Each node decides that
 ///     for its own workers, so nodes may differ here.
 /// @param scope the label that divides the supervisor, see [#scope(String)]; empty for one that spans the cluster

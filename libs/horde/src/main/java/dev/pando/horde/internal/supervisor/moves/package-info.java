@@ -1,6 +1,6 @@
 /// Hands children over between living nodes. It reaches the higher layers only through [Moves.Context].
 ///
-/// - [Moves], [Move]: the sending side
+/// - [Moves], [Move], [Offers]: the sending side
 /// - [Adoptions]: the receiving side
 /// - [MoveQueue], [MoveFlow]: the moves that wait, and how many are under way
 /// - [MoveWaits]: how long a move waits for a busy child
