@@ -14,11 +14,10 @@ import java.util.stream.Stream;
 /// Examines plans, and reports each new kind of finding once. Thread-safe.
 ///
 /// A violation needs no confirmation, because its seed replays it. But two releases schedule one seed differently, so
-/// a difference between them counts only if it recurs with most of several further seeds.
+/// a difference between them counts only if it recurs with several further seeds.
 public final class Search {
 
     private static final int CONFIRMING_SEEDS = 7;
-    private static final int MISSES_MAX = 1;
     /// A smaller plan schedules differently too, so it gets further seeds.
     private static final int SHRINKING_SEEDS = 3;
 
@@ -44,7 +43,7 @@ public final class Search {
             if (countIfExplained(finding)) {
                 continue;
             }
-            Finding shrunk = finding.with(Shrinker.shrink(plan, smaller -> reproduce(finding.with(smaller))));
+            Finding shrunk = shrink(finding);
             if (addIfNew(shrunk)) {
                 reports.add(report(plan, shrunk, subject.play(shrunk.plan())));
             }
@@ -70,7 +69,7 @@ public final class Search {
         if (baseline.isPresent() && !worseRules(outcome, Outcome.HARMLESS).isEmpty()) {
             worseRules(outcome, baseline.get().play(plan)).stream()
                     .map(rule -> new Finding(rule, true, plan))
-                    .filter(finding -> confirm(finding).isPresent())
+                    .filter(finding -> confirm(finding, CONFIRMING_SEEDS).isPresent())
                     .forEach(findings::add);
         }
         return findings;
@@ -93,26 +92,34 @@ public final class Search {
         return earlier.isPresent();
     }
 
+    private Finding shrink(Finding finding) {
+        Finding shrunk = finding.with(Shrinker.shrink(finding.plan(), smaller -> reproduce(finding.with(smaller))));
+        return !finding.isRegression() || confirm(shrunk, CONFIRMING_SEEDS).isPresent() ? shrunk : finding;
+    }
+
     /// The plan of a finding, with a seed that shows it.
     private Optional<Plan> reproduce(Finding finding) {
         return finding.isRegression()
-                ? confirm(finding)
+                ? confirm(finding, SHRINKING_SEEDS)
                 : withSeeds(finding.plan(), SHRINKING_SEEDS).stream()
                         .filter(plan -> shows(finding.with(plan)))
                         .findFirst();
     }
 
-    private Optional<Plan> confirm(Finding finding) {
-        List<Plan> showing = new ArrayList<>();
-        int misses = 0;
-        for (Plan plan : withSeeds(finding.plan(), CONFIRMING_SEEDS)) {
-            if (shows(finding.with(plan))) {
-                showing.add(plan);
-            } else if (showing.isEmpty() || ++misses > MISSES_MAX) {
+    /// A sequential sign test. It ends early if the baseline has a comparable harm, or most seeds show none.
+    private Optional<Plan> confirm(Finding finding, int seeds) {
+        List<Plan> worse = new ArrayList<>();
+        int harmless = 0;
+        for (Plan plan = finding.plan(); worse.size() < seeds; plan = plan.withSeed(plan.seed() + 1)) {
+            Outcome outcome = subject.play(plan);
+            Outcome other = baseline.orElseThrow().play(plan);
+            if (outcome.isWorseThan(other, finding.rule())) {
+                worse.add(plan);
+            } else if (other.isWorseThan(Outcome.HARMLESS, finding.rule()) || ++harmless > worse.size() + 1) {
                 return Optional.empty();
             }
         }
-        return Optional.of(showing.getFirst());
+        return Optional.of(worse.getFirst());
     }
 
     static List<Plan> withSeeds(Plan plan, int count) {

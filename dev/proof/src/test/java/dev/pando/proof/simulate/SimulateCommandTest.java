@@ -93,6 +93,31 @@ final class SimulateCommandTest {
         assertThat(run.exit()).as(run.out()).isZero();
     }
 
+    @Test
+    void aPlanShowsAFaultOfAnEarlierReleaseWithItsGuarantee() {
+        String plan = "seed=1 nodes=3 workers=18 merges named export=20 trickle | partition n3 20000";
+
+        Run run = simulate("--plan", plan, "--jars", "../compat/src/test/resources/10870df1/lib");
+
+        assertThat(run.exit()).isOne();
+        assertThat(run.out())
+                .contains("unmerged-write: " + plan, "guarantee: `Handoff.merge`", "./pando simulate --plan '" + plan);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--baseline=nowhere, --seeds=1, nowhere has no pando-core.jar",
+        "--plan=handof, --verbose, is none of",
+        "--plan=named, --seeds=2, --plan has its own seed",
+        "--plan=named, --suite=names, belong to --suite workers"
+    })
+    void aWrongOptionOfTheJudgeIsRefused(String first, String second, String message) {
+        Run run = simulate(first, second);
+
+        assertThat(run.exit()).isEqualTo(2);
+        assertThat(run.err()).contains(message);
+    }
+
     /// Each by a pinned seed.
     @ParameterizedTest
     @CsvSource({

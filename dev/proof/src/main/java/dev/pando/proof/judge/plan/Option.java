@@ -114,7 +114,7 @@ public enum Option {
     TRICKLE(80),
     /// Requests cluster around each action of the platform, and follow the workers that move.
     BURSTS(65),
-    /// The load of a few hot workers, in percent of their capacity.
+    /// The load of one hot worker on each node, in percent of its capacity.
     LOAD(40, between(10, 200)),
     /// Half of the requests go to new workers.
     NEW_IDS(40),

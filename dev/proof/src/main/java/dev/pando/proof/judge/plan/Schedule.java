@@ -24,6 +24,7 @@ final class Schedule {
             Schedule::rollBack,
             Schedule::scaleOut,
             Schedule::scaleIn,
+            Schedule::steady,
             Schedule::maintenance);
 
     private final Plan plan;
@@ -124,6 +125,12 @@ final class Schedule {
         start(Verb.START, added);
         await(Verb.READY);
         add(random.nextBoolean() ? Verb.REDISTRIBUTE : Verb.MOVE_TO, added);
+    }
+
+    /// The nodes stay as they are, so only the load and a fault matter.
+    private void steady() {
+        add(Verb.CALL_NEW, any(running));
+        actions.add(new Action(Verb.WAIT, "", random.nextInt(60_000)));
     }
 
     private void scaleIn() {

@@ -5,6 +5,8 @@ import static java.time.Duration.ofMillis;
 import dev.pando.core.Call;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
+import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.horde.Router;
 import dev.pando.proof.judge.history.Event.Confirmed;
@@ -21,8 +23,11 @@ import dev.pando.proof.judge.play.WorkerId.Role;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -36,16 +41,16 @@ final class Clients {
     static final Duration LONG_TIMEOUT = Duration.ofMinutes(5);
 
     private static final int TIMEOUT_MILLIS = 30_000;
-    private static final int HOT_WORKERS = 3;
+    private static final int HOT_COST_MIN = 10;
     private static final int ENDING_WORKERS = 8;
     private static final int JOBS = 4;
     private static final int FRESH_WORKERS_MAX = 40;
-    private static final int RUSH_WORKERS = 6;
-    private static final int RUSH_MILLIS = 5;
+    private static final int RUSH_WORKERS = 10;
+    private static final int RUSH_MILLIS = 3;
     private static final int BURST_MILLIS = 8_000;
     // These bound the requests after each action, and with them the real time of a run.
     private static final int BURST_REQUESTS = 16;
-    private static final int HOT_REQUESTS = 150;
+    private static final int HOT_REQUESTS = 80;
     private static final int FOLLOWING_REQUESTS = 10;
 
     /// The workers that nobody ends.
@@ -58,7 +63,7 @@ final class Clients {
     private final Plan plan;
     private final RandomGenerator random;
     private long numbers;
-    private int hotRequestsLeft;
+    private double lastAction;
     private int followingRequestsLeft;
     private boolean haveArrived;
     private boolean haveLeft;
@@ -105,6 +110,7 @@ final class Clients {
 
     void arrive() {
         haveArrived = true;
+        lastAction = world.now();
         if (plan.has(Option.STEPS)) {
             ids(Role.JOB, JOBS)
                     .forEach(id -> serve(
@@ -117,18 +123,29 @@ final class Clients {
             repeat(500, () -> serve(this::publish));
         }
         if (plan.has(Option.LOAD)) {
-            double meanCost =
-                    (2.0 * plan.get(Option.HANDLER) + plan.get(Option.MIXED_HANDLER, plan.get(Option.HANDLER))) / 3;
-            double interval = Math.max(10, meanCost + plan.get(Option.LINKED_REPLY)) * 100 / plan.get(Option.LOAD);
-            hotRequestsLeft = HOT_REQUESTS;
-            lasting.stream()
-                    .limit(HOT_WORKERS)
-                    .forEach(id -> repeat(interval, () -> {
-                        if (hotRequestsLeft-- > 0) {
-                            serve(on -> write(on, id));
-                        }
-                    }));
+            hotWorkers().forEach(this::load);
         }
+    }
+
+    /// One on each node, so that each action meets one.
+    private Collection<WorkerId> hotWorkers() {
+        Tree tree = world.running(Instance::serves).getFirst().tree;
+        Map<Optional<NodeName>, WorkerId> byNode = new LinkedHashMap<>();
+        lasting.forEach(id ->
+                byNode.putIfAbsent(tree.supervisorOf(id).lookup(id.toString()).map(Pid::node), id));
+        return byNode.values();
+    }
+
+    private void load(WorkerId id) {
+        int handler = plan.get(Option.HANDLER);
+        double meanCost = (2.0 * handler + plan.get(Option.MIXED_HANDLER, handler)) / 3 + plan.get(Option.LINKED_REPLY);
+        double interval = Math.max(HOT_COST_MIN, meanCost) * 100 / plan.get(Option.LOAD);
+        double requests = Math.min(HOT_REQUESTS, meanCost + BURST_REQUESTS);
+        repeat(interval, () -> {
+            if (world.now() < lastAction + requests * interval) {
+                serve(on -> write(on, id));
+            }
+        });
     }
 
     void leave() {
@@ -145,7 +162,7 @@ final class Clients {
 
     /// Raises the load for an action that is about to begin.
     void expectAction() {
-        hotRequestsLeft = HOT_REQUESTS;
+        lastAction = world.now();
         if (plan.has(Option.BURSTS)) {
             followingRequestsLeft = FOLLOWING_REQUESTS;
             for (int i = 0; i < BURST_REQUESTS; i++) {
