@@ -212,33 +212,41 @@ final class SupervisedBeansTest {
         }
     }
 
-    /// Adds to a till in its `init`.
-    private record Agent() implements GenServer<Till.Add, Long> {
+    private record SignIn() implements Cast {}
+
+    /// Adds to a till right after its `init`, as the warning of an `init` that calls a worker advises.
+    private record Agent() implements GenServer<SignIn, Long> {
         @Override
         public Long init() {
-            return Self.resource(DistributedSupervisor.class).router().call("ada", new Till.Add(1), TIMEOUT);
+            Self.continueWith(new SignIn());
+            return 0L;
         }
 
         @Override
-        public Step<Long> handle(Till.Add add, Long first) {
-            return Step.reply(add, first, first);
+        public Step<Long> handle(SignIn signIn, Long none) {
+            return Step.noReply(
+                    Self.resource(DistributedSupervisor.class).router().call("ada", new Till.Add(1), TIMEOUT));
         }
     }
 
     @Test
-    void theInitOfAServerBeanReachesTheRunningWorker() throws IOException {
+    void theContinuationOfAServerBeanReachesTheRunningWorker() throws IOException {
         List<ApplicationContextRunner> pair = pair(false);
-        Name agent = new Name("agent");
+
         pair.getFirst().run(first -> {
             add(first, "ada");
             String[] supervisor = first.getBeanNamesForType(DistributedSupervisor.class);
             pair.getLast()
                     .withBean(
                             ChildSpec.class,
-                            () -> ChildSpec.of("agent", new Agent()).name(agent),
+                            () -> ChildSpec.of("agent", new Agent()),
                             bean -> bean.setDependsOn(supervisor))
-                    .run(second -> assertThat(second.getBean(Node.class).call(agent, new Till.Add(0)))
-                            .isEqualTo(2));
+                    .run(second -> Poll.untilEqual(
+                            "the sum",
+                            2L,
+                            () -> first.getBean(DistributedSupervisor.class)
+                                    .router()
+                                    .call("ada", new Till.Add(0), TIMEOUT)));
         });
     }
 

@@ -237,8 +237,8 @@ public final class Join {
             if (tree.discovers()) {
                 log.warn(
                         "{}: an init calls a worker or singleton before discovery has started, so it may reach a"
-                                + " second copy. Put the topologies before that child, or make the call after"
-                                + " Self.continueWith",
+                                + " second copy. Call Self.continueWith(message) in the init, and make the call in that"
+                                + " message's handler. Outside of Spring Boot, you can also put the topologies first",
                         node);
             }
         }

@@ -31,8 +31,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /// Supervises the [Supervisable] beans, each under its bean name. A bean starts after those that it depends on, and
-/// discovery starts first, so that an `init` reaches the running workers. They restart independently, so that a
-/// crashing server moves no workers.
+/// discovery starts last. They restart independently, so that a crashing server moves no workers.
 ///
 /// Spring pauses the tree of a cached test context, so that the next test's workers do not run with its beans.
 public final class BeanTree implements SmartLifecycle {
@@ -64,10 +63,7 @@ public final class BeanTree implements SmartLifecycle {
         Map<String, Supervisable> found = beans.getBeansOfType(Supervisable.class, false, true);
         Map<String, Supervisable> ordered = new LinkedHashMap<>();
         Set<String> visited = new HashSet<>();
-        List<String> names = found.keySet().stream()
-                .sorted(Comparator.comparing(name -> !(found.get(name) instanceof Topologies)))
-                .toList();
-        for (String name : names) {
+        for (String name : found.keySet()) {
             visitDependenciesFirst(beans, name, visited, next -> {
                 Supervisable bean = found.get(next);
                 if (bean != null && !(bean instanceof Cluster || bean instanceof Topics || Mocks.hasNoProcess(bean))) {
@@ -100,7 +96,7 @@ public final class BeanTree implements SmartLifecycle {
     @Override
     public void start() {
         ChildSpec[] specs = children.entrySet().stream()
-                .sorted(Comparator.comparing(bean -> !bean.getKey().equals(TOPOLOGIES)))
+                .sorted(Comparator.comparing(bean -> bean.getValue() instanceof Topologies))
                 .map(bean -> named(bean.getKey(), bean.getValue().childSpec()))
                 .toArray(ChildSpec[]::new);
         try {
