@@ -340,6 +340,7 @@ final class ProcessStarter {
             if (!node.stop(root, Duration.ofNanos(left))) {
                 log.warn("{} did not stop in time and was killed", root);
             }
+            node.lifecycle().drain().afterStopOf(root);
         }
     }
 }

@@ -345,6 +345,7 @@ final class SupervisorLoop implements Loop {
             if (pid != null) {
                 child.pid = null;
                 stop(pid, child.spec);
+                self.node.lifecycle().drain().afterStopOf(pid);
             }
         }
     }

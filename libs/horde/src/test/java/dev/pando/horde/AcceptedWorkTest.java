@@ -355,11 +355,12 @@ final class AcceptedWorkTest {
         assertThat(effects).containsExactly("init", "click");
     }
 
-    @Test
-    void allWorkersMoveFirstIfOnlyPartsOfPandoFollowThem() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void laterChildrenWithoutCleanupServeWorkersUntilTheyHaveMoved(boolean isCleanupLast) {
         Pod old = new Pod();
         Topics topics = Topics.of(old.cluster);
-        old.start(topics).with("plain");
+        (isCleanupLast ? old.start(topics, CounterNode.atStop(() -> {})) : old.start(topics)).with("plain");
         new Pod().start();
         old.cast("plain", new Click(2_000));
 

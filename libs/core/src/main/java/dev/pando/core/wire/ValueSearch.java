@@ -55,8 +55,8 @@ final class ValueSearch {
             for (Field field : FIELDS.get(value.getClass())) {
                 Optional.ofNullable(field.get(value)).ifPresent(parts::add);
             }
-        } catch (IllegalAccessException | RuntimeException | LinkageError _) {
-            // Another thread changes the collection, or the class of a field is missing. The search skips the rest.
+        } catch (IllegalAccessException | RuntimeException | Error _) {
+            // Another thread changes the collection, or a view of it runs code that fails. That must not cost a state.
         }
     }
 

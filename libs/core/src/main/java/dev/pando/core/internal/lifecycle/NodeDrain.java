@@ -64,9 +64,9 @@ public final class NodeDrain {
 
     /// The place of a part among the processes that run code when their tree stops them.
     ///
-    /// @param followsCleanup whether one of them stops before the part, and may need the memory of its processes
+    /// @param lastCleanup the last of them that stops before the part, and may need the memory of its processes
     /// @param precedesCleanup whether one of them stops after the part, and needs its fifth of the deadline
-    private record Turn(boolean followsCleanup, boolean precedesCleanup, long shareEndNanos, long endNanos) {}
+    private record Turn(Optional<Pid> lastCleanup, boolean precedesCleanup, long shareEndNanos, long endNanos) {}
 
     private final Node node;
     private final Backlogs backlogs;
@@ -161,7 +161,10 @@ public final class NodeDrain {
                 turns.put(
                         part,
                         new Turn(
-                                !parts.keySet().containsAll(all.subList(at, all.size())),
+                                all.stream()
+                                        .skip(at)
+                                        .filter(later -> !parts.containsKey(later))
+                                        .findFirst(),
                                 hasAfterStop || !parts.keySet().containsAll(all.subList(0, at)),
                                 shareEnd,
                                 end));
@@ -169,17 +172,35 @@ public final class NodeDrain {
         });
     }
 
-    /// Whether a part should keep the processes that would lose their memory until the tree stops it.
+    /// Whether a part should keep the processes that would lose their memory for now.
     public boolean keepsMemory(Part part) {
         Turn turn = turns.get(part);
-        return turn != null && turn.followsCleanup();
+        return turn != null && turn.lastCleanup().filter(node::isAlive).isPresent();
+    }
+
+    /// Drains the parts that have kept their processes for one that has just stopped. Those may still need the
+    /// children that stop next.
+    public void afterStopOf(Pid stopped) {
+        if (turns.isEmpty()) {
+            return;
+        }
+        List<Part> due = parts.values().stream()
+                .filter(part -> Optional.ofNullable(turns.get(part))
+                        .flatMap(Turn::lastCleanup)
+                        .equals(Optional.of(stopped)))
+                .toList();
+        due.stream()
+                .flatMap(part -> timeAtTurn(part).stream())
+                .min(Duration::compareTo)
+                .ifPresent(time -> handOver(due, time, false));
     }
 
     /// The time for a part that its tree stops now; empty if that stop has no deadline.
     public Optional<Duration> timeAtTurn(Part part) {
         return Optional.ofNullable(turns.get(part)).map(turn -> {
             long rest = turn.endNanos() - now();
-            long beforeCleanup = Math.max(turn.shareEndNanos() - now(), turn.followsCleanup() ? rest / 2 : 0);
+            long beforeCleanup =
+                    Math.max(turn.shareEndNanos() - now(), turn.lastCleanup().isPresent() ? rest / 2 : 0);
             return Duration.ofNanos(Math.max(0, turn.precedesCleanup() ? beforeCleanup : rest));
         });
     }
