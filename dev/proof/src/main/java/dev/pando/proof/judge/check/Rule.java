@@ -28,7 +28,7 @@ public enum Rule {
     UNBALANCED("Active redistribution moves each worker to its place"),
     BROKEN_BUILD_READY("A changed build takes over every worker with its state"),
     QUEUED_MESSAGES("A subscriber that blocks or throws delays nobody else. A slow one is"),
-    SLOW_STOP("A node that shuts down gracefully moves its workers away within 20 seconds");
+    SLOW_STOP("A node that shuts down gracefully moves its workers away");
 
     private final String guarantee;
 

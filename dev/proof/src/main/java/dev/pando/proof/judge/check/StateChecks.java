@@ -17,7 +17,6 @@ import dev.pando.proof.judge.plan.Action;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,7 +160,8 @@ final class StateChecks {
                 && !effect.at().node().equals(fault.victim().node())
                 && starts.stream()
                         .anyMatch(start -> start.process().equals(effect.origin())
-                                && start.millis() < fault.span().from());
+                                && start.millis()
+                                        < circumstances.faults.getFirst().span().from());
         Optional<Excuse> excuse = common.or(() -> Excuse.CRASH.when(!isBystander && hasExitedInIsolation(fault)));
         if (plan.has(Option.MERGES) && !plan.has(Option.QUORUM)) {
             return Harm.of(
@@ -211,10 +211,8 @@ final class StateChecks {
     /// Whether a write was in its worker at the signal, so that a child of that tree can save it.
     private boolean isCollectable(Effect effect) {
         boolean onlyShutdownsMove = !plan.has(Option.REBALANCE)
-                && plan.actions().stream()
-                        .map(Action::verb)
-                        .noneMatch(
-                                EnumSet.of(Action.Verb.DRAIN, Action.Verb.MOVE_TO, Action.Verb.REDISTRIBUTE)::contains);
+                && Stream.of(Action.Verb.DRAIN, Action.Verb.MOVE_TO, Action.Verb.REDISTRIBUTE)
+                        .noneMatch(plan::has);
         return plan.has(Option.COLLECTS)
                 && onlyShutdownsMove
                 && effect.millis() < circumstances.history.timeOf(effect.instance(), Phase.SIGNALLED);
@@ -283,8 +281,7 @@ final class StateChecks {
         }
         return IntStream.range(1, starts.size())
                 .filter(i -> starts.get(i).instance().equals(starts.get(i - 1).instance()))
-                .filter(i -> !circumstances.areCandidatesChanging(
-                        Span.at(starts.get(i)).widen(circumstances.moveMillis(), 0)))
+                .filter(i -> !mayHaveLostTarget(starts.get(i)))
                 .mapToObj(i -> {
                     Span life = Span.between(starts.get(i - 1), starts.get(i));
                     return Harm.of(
@@ -292,6 +289,13 @@ final class StateChecks {
                             starts.get(i),
                             Excuse.CRASH.when(hasThrown(life)).or(() -> circumstances.disruption(life)));
                 });
+    }
+
+    private boolean mayHaveLostTarget(Started restart) {
+        Span move = Span.at(restart).widen(circumstances.moveMillis(), 0);
+        return Stream.of(Phase.SIGNALLED, Phase.DRAINED)
+                .flatMap(circumstances::reached)
+                .anyMatch(leaving -> move.contains(leaving.millis()));
     }
 
     private Stream<Harm> copies() {

@@ -57,7 +57,7 @@ public enum Option {
     /// Handlers call a singleton and a local server.
     CALLS_SERVICES(12),
     /// A linked process replies after this time.
-    LINKED_REPLY(22, Option::time),
+    LINKED_REPLY(25, Option::requestTime),
     /// Some calls are long polls, which the worker's next write answers.
     LONG_POLLS(10),
     /// Further workers run jobs with `continueWith`, in steps of this time.
@@ -75,13 +75,13 @@ public enum Option {
 
     // ---- the time of callbacks
 
-    HANDLER(65, Option::time),
+    HANDLER(65, Option::requestTime),
     /// Every third write takes this time instead.
     MIXED_HANDLER(25, Option::time),
     /// Of `init` and `restore`.
-    START(45, Option::time),
-    EXPORT(45, Option::time),
-    TERMINATE(15, Option::time),
+    START(55, Option::shortTime),
+    EXPORT(45, Option::shortTime),
+    TERMINATE(15, Option::shortTime),
 
     // ---- the tree
 
@@ -113,7 +113,7 @@ public enum Option {
     /// A few requests arrive all the time.
     TRICKLE(80),
     /// Requests cluster around each action of the platform, and follow the workers that move.
-    BURSTS(65),
+    BURSTS(75),
     /// The load of one hot worker on each node, in percent of its capacity.
     LOAD(40, between(10, 200)),
     /// Half of the requests go to new workers.
@@ -126,7 +126,7 @@ public enum Option {
     /// The timeout of calls, instead of 30 s.
     TIMEOUT(20, Option::timeout),
     /// Every second call has only this much more time than its own work takes.
-    MARGIN(30, Option::time);
+    MARGIN(45, Option::requestTime);
 
     private static final int MILLIS_MAX = 30_000;
 
@@ -186,6 +186,16 @@ public enum Option {
     /// From 1 ms to 30 s, on a logarithmic scale.
     private static int time(RandomGenerator random) {
         return logarithmic(MILLIS_MAX).applyAsInt(random);
+    }
+
+    /// As [#time], but mostly milliseconds, because one long callback excuses most harms of its plan.
+    private static int shortTime(RandomGenerator random) {
+        return Math.min(time(random), requestTime(random));
+    }
+
+    /// As [#time], but mostly between 50 ms and 5 s, where requests meet the waits of Pando.
+    private static int requestTime(RandomGenerator random) {
+        return IntStream.range(0, 4).map(_ -> time(random)).sorted().toArray()[2];
     }
 
     /// As [#time], but mostly seconds, because a shorter timeout excuses nearly everything.

@@ -84,6 +84,10 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
         return options.containsKey(option);
     }
 
+    public boolean has(Action.Verb verb) {
+        return actions.stream().anyMatch(action -> action.verb() == verb);
+    }
+
     public int nodes() {
         return Math.max(get(Option.NODES), has(Option.QUORUM) ? VOTERS.size() : 1);
     }

@@ -192,7 +192,7 @@ final class Schedule {
     }
 
     private void awaitNewNodes() {
-        await(random.nextInt(3) == 0 ? Verb.CONNECTED : Verb.READY);
+        await(random.nextBoolean() ? Verb.CONNECTED : Verb.READY);
     }
 
     private void await(Verb verb) {

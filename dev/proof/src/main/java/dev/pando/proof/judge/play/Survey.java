@@ -9,6 +9,7 @@ import dev.pando.proof.judge.history.Event.Health;
 import dev.pando.proof.judge.history.Event.Saved;
 import dev.pando.proof.judge.history.Event.Stuck;
 import dev.pando.proof.judge.history.Event.Surveyed;
+import dev.pando.proof.judge.plan.Action;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import java.time.Duration;
@@ -86,9 +87,12 @@ final class Survey {
         }
     }
 
-    /// Only a consistent hash gives each worker one right place.
+    /// Only a consistent hash gives each worker one right place, and an operator may have chosen another.
     private int misplaced(Instance instance) {
-        if (!plan.has(Option.REBALANCE) || plan.has(Option.BOUNDED_LOAD) || plan.has(Option.RANDOM_PLACEMENT)) {
+        if (!plan.has(Option.REBALANCE)
+                || plan.has(Option.BOUNDED_LOAD)
+                || plan.has(Option.RANDOM_PLACEMENT)
+                || plan.has(Action.Verb.MOVE_TO)) {
             return 0;
         }
         return world.simulation.call(
