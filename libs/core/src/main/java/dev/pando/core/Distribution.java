@@ -238,6 +238,11 @@ final class Distribution implements Transport.Inbound {
         return session != null && session.way.features().contains(feature);
     }
 
+    boolean lacks(NodeName peer, Feature feature) {
+        Session session = sessions.get(peer);
+        return session != null && !session.way.features().contains(feature);
+    }
+
     /// Sends a message, and blocks while the queue is full. A message that the peer's release cannot read is
     /// dropped here, as it would be there. A server must not crash because a peer was downgraded.
     void deliver(NodeName to, Address address, Object message) {

@@ -55,7 +55,7 @@ public final class Node implements AutoCloseable {
     private final Host host;
     private volatile Resources resources;
     private final HybridClock hybridClock;
-    private final Distribution distribution;
+    final Distribution distribution;
     private final Dispatchers dispatchers;
     private final AtomicLong refs = new AtomicLong();
     private final ProcessTable<LocalProcess> processes = new ProcessTable<>();

@@ -147,6 +147,11 @@ final class ProcessInternals extends ProcessAccess {
     }
 
     @Override
+    public boolean lacks(Node node, NodeName peer, Feature feature) {
+        return node.distribution.lacks(peer, feature);
+    }
+
+    @Override
     public Exported readableBy(Node node, NodeName receiver, Exported state) {
         return state.state().value() instanceof PackedState packed && !node.understands(receiver, Feature.PACKED_STATES)
                 ? packed.plain(node, state.version())

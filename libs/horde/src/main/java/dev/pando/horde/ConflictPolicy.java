@@ -14,7 +14,7 @@ import java.util.function.BinaryOperator;
 ///
 /// Each node evaluates the policy on its own, possibly several times, and all must reach the same result. So give
 /// all nodes the same policy, and let it depend only on the two claims. The process that loses the name is
-/// notified once, by its own node.
+/// notified once, by its own node. Between two copies of one worker, its [DistributedSupervisor] decides instead.
 @FunctionalInterface
 public interface ConflictPolicy {
 

@@ -56,6 +56,9 @@ public interface Placement {
     /// Nodes learn of each other's children within milliseconds. If several nodes start many children at once, the
     /// bound can be exceeded by those that they have not learned of yet.
     ///
+    /// The first node in the hash order decides where a new child starts, so concurrent requests start one copy.
+    /// In a failover each node decides for itself, and without a quorum two copies can run briefly.
+    ///
     /// @param slack above 0. With 0.25 a node has at most a quarter more children than the mean, rounded up.
     static Placement boundedLoad(double slack) {
         return new BoundedLoad(slack);

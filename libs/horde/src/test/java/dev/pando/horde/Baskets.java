@@ -95,6 +95,10 @@ final class Baskets implements AutoCloseable {
     private final Map<String, List<Pid>> processes = new TreeMap<>();
 
     Baskets(int count, Placement placement, Function<String, Behaviour> kind) {
+        this(count, SupervisorOptions.of(placement), kind);
+    }
+
+    Baskets(int count, SupervisorOptions options, Function<String, Behaviour> kind) {
         nodes = SimulatedNodes.start(
                 Simulation.of(Long.getLong("pando.seed", 1)),
                 count,
@@ -104,7 +108,7 @@ final class Baskets implements AutoCloseable {
                     var names = HordeRegistry.of(cluster, "names");
                     node.addResources(Resources.of(names));
                     var baskets = DistributedSupervisor.of(
-                            cluster, "baskets", placement, id -> ChildSpec.of(id, kind.apply(id)));
+                            cluster, "baskets", options, id -> ChildSpec.of(id, kind.apply(id)));
                     node.start(Supervisor.of(Strategy.REST_FOR_ONE, names, baskets));
                     return baskets;
                 });

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
+import dev.pando.core.Self;
 import dev.pando.core.Strategy;
 import dev.pando.core.Supervisor;
 import dev.pando.horde.Baskets.Merging;
@@ -14,6 +15,8 @@ import dev.pando.horde.Baskets.Plain;
 import dev.pando.horde.internal.SupervisorAccess;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,6 +127,34 @@ class SurvivingCopyTest {
         }
     }
 
+    /// A slow placement keeps the supervisor busy, so it gets the state before it learns that the winner is lost.
+    @Test
+    void aStateForAWinnerThatHasJustBeenLostIsMergedLater() {
+        var delay = new AtomicReference<>(Duration.ZERO);
+        Placement slow = (id, candidates) -> {
+            Self.sleep(delay.getAndSet(Duration.ZERO));
+            return ORDER.place(id, candidates);
+        };
+        try (var baskets = new Baskets(2, slow, Merging::new)) {
+            baskets.add("n1", "ada", "tea");
+            Pid winner = baskets.copies("ada").getFirst();
+            baskets.isolate("n2");
+            baskets.runFor(10);
+            baskets.add("n2", "ada", Baskets.SLOW_EXPORT);
+            baskets.nodes.heal();
+            DistributedSupervisor loser = baskets.nodes.member("n2").app();
+            assertThat(baskets.nodes.until(() -> loser.lookup("ada").equals(Optional.of(winner)), TIMEOUT))
+                    .isTrue();
+
+            baskets.isolate("n2");
+            delay.set(Duration.ofSeconds(10));
+            baskets.add("n2", "bob");
+            baskets.heal();
+
+            assertThat(baskets.add("n1", "ada")).containsExactly("tea", Baskets.SLOW_EXPORT);
+        }
+    }
+
     // ---- reports of lost states
 
     @Test
@@ -186,7 +217,7 @@ class SurvivingCopyTest {
 
     @Test
     void theEndOfAFailoverAlsoEndsTheOriginalThatMovesLater() {
-        try (var baskets = new Baskets(3, ORDER, Plain::new)) {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
             baskets.add("n1", "ada");
             baskets.isolate("n3");
             baskets.runFor(10);
@@ -196,6 +227,30 @@ class SurvivingCopyTest {
             baskets.heal();
 
             assertThat(baskets.copies("ada")).isEmpty();
+            assertThat(baskets.reportedLosses("n1"))
+                    .as("no merge has kept the state")
+                    .isOne();
+        }
+    }
+
+    @Test
+    void aPassivationEndsNoFailover() {
+        var options = SupervisorOptions.of(ORDER).passivateAfter(Duration.ofSeconds(20));
+        try (var baskets = new Baskets(3, options, Plain::new)) {
+            baskets.add("n1", "ada");
+            baskets.isolate("n3");
+            baskets.runFor(15);
+            baskets.add("n3", "ada");
+            assertThat(baskets.nodes.until(
+                            () -> baskets.nodes.member("n1").app().children().isEmpty(), TIMEOUT))
+                    .isTrue();
+            assertThat(baskets.copies("ada")).hasSize(1);
+            baskets.add("n3", "ada", "milk");
+
+            baskets.nodes.heal();
+            baskets.runFor(10);
+
+            assertThat(baskets.add("n1", "ada")).containsExactly("milk");
         }
     }
 
@@ -219,6 +274,7 @@ class SurvivingCopyTest {
 
             assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo(failsOver ? "n2" : "n1");
             assertThat(baskets.add("n3", "ada")).containsExactly("new");
+            assertThat(baskets.reportedLosses("n3")).isEqualTo(failsOver ? 2 : 1);
         }
     }
 

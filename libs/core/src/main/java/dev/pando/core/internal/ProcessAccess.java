@@ -16,6 +16,7 @@ import dev.pando.core.Ref;
 import dev.pando.core.Token;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.core.internal.server.WorkerNotice;
+import dev.pando.core.wire.Feature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +127,10 @@ public abstract class ProcessAccess {
     /// The processes of these supervision trees that run code when they are stopped, in the order of their starts.
     /// Workers and [dev.pando.core.internal.lifecycle.Infrastructure] are not among them.
     public abstract List<Pid> cleanupsIn(Node node, List<Pid> trees);
+
+    /// Whether a peer is connected, and runs a release without a feature. [Node#understands] is also `false` for a
+    /// peer that has just been lost.
+    public abstract boolean lacks(Node node, NodeName peer, Feature feature);
 
     /// An exported state in a form that the release of another node can read.
     public abstract Exported readableBy(Node node, NodeName receiver, Exported state);

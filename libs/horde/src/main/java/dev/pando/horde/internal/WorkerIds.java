@@ -10,7 +10,7 @@ public interface WorkerIds {
     /// Stands for a process that belongs to no worker, or whose node runs release 0.7 or earlier.
     long NONE = 0;
 
-    /// A hash of the supervisor's name and scope, and of a worker's id. It is the same on all nodes.
+    /// A hash of the supervisor's name and scope, and of a worker's id. Every release must compute the same.
     long fingerprint(String id);
 
     /// Notes that a process belongs to another copy of a worker. Thread-safe.

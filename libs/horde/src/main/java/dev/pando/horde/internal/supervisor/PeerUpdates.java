@@ -217,7 +217,9 @@ final class PeerUpdates {
         if (!received.yields() && records.isContested(received.key())) {
             records.mine(received.key()).ifPresent(mine -> keepWinner(mine, received));
         }
-        lostStates.retractIfReturned(received);
+        if (!records.isOver(received)) {
+            lostStates.retractIfReturned(received);
+        }
     }
 
     /// Ends a copy that a node has moved or taken over without knowing that the child had ended.

@@ -9,6 +9,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Registration;
 import dev.pando.core.Self;
 import dev.pando.core.Via;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
@@ -64,7 +65,7 @@ public final class ChildNames {
     /// Notes the suspended process whose state the child starts with.
     void addMovedProcess(String id, Pid pid) {
         addPredecessor(id, pid);
-        if (!node.understands(pid.node(), Feature.NAME_HANDOVER)) {
+        if (ProcessAccess.get().lacks(node, pid.node(), Feature.NAME_HANDOVER)) {
             unreleased.put(pid, expiry());
         }
     }

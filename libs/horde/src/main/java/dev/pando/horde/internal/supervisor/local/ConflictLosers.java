@@ -78,7 +78,9 @@ public final class ConflictLosers {
             return;
         }
         // Release 0.5 would handle an unanswered call again.
-        copies.put(pid, new Copy(mine, reason, contained, node.understands(winner, Feature.PACKED_STATES)));
+        copies.put(
+                pid,
+                new Copy(mine, reason, contained, !ProcessAccess.get().lacks(node, winner, Feature.PACKED_STATES)));
         suspend(pid, Export.afterAllReplies(node, Export.Turn.AFTER_MAILBOX));
         Self.sendAfter(timeout, new SupervisorProtocol.ExportOverdue(pid));
     }

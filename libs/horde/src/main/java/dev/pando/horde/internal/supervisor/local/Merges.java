@@ -10,6 +10,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
@@ -179,7 +180,7 @@ public final class Merges {
         }
         one.sentFor = Optional.of(running);
         try {
-            boolean confirms = node.understands(pid.node(), Feature.MERGE_RECEIPTS);
+            boolean confirms = !ProcessAccess.get().lacks(node, pid.node(), Feature.MERGE_RECEIPTS);
             messages.send(
                     server.get(),
                     running.id(),

@@ -10,6 +10,7 @@ import dev.pando.core.Ref;
 import dev.pando.core.Self;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
+import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
@@ -170,7 +171,10 @@ public final class SuspendedStates {
             if (!node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)) {
                 lostStates.count(mine.id(), Loss.takenOverWithoutQuorum(node));
             }
-        } else if (children.inheritance(mine.key()).orElse(null) instanceof Inheritance.Of(Exported state)
+        } else if (children.inheritance(mine.key())
+                                .flatMap(PackedState::stateIn)
+                                .orElse(null)
+                        instanceof Exported state
                 && (!isSuspended || winner.claim().isSiblingOf(mine.claim()))) {
             merges.hold(mine, id.orElseGet(node::newRef), state, List.of());
         } else if (isSuspended && (id.isPresent() || children.hasInheritedState(mine.key()))) {

@@ -133,7 +133,12 @@ public final class RecordStore {
 
     /// Whether a record continues an ended child, by a move or a failover that no tombstone covers yet.
     public boolean outlivesItsEnd(Entry entry) {
-        return replica.hasEnded(entry) && !replica.isOver(entry.key(), entry.claim());
+        return replica.hasEnded(entry) && !isOver(entry);
+    }
+
+    /// Whether a tombstone covers the claim of a record.
+    public boolean isOver(Entry entry) {
+        return replica.isOver(entry.key(), entry.claim());
     }
 
     /// The timestamp of a child's latest tombstone; 0 if it has none.
