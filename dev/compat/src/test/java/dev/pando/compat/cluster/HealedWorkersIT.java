@@ -1,0 +1,185 @@
+package dev.pando.compat.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pando.compat.Waits;
+import dev.pando.testkit.FreePorts;
+import dev.pando.tools.Command;
+import dev.pando.tools.LoggedProgram;
+import dev.pando.tools.Poll;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Three JVMs write to named workers, while the third is first partitioned and then frozen.
+@Tag("thorough")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "sends POSIX signals")
+final class HealedWorkersIT {
+
+    private static final int VICTIM = 2;
+
+    private final List<Integer> ports = FreePorts.take(3);
+    private final List<LoggedProgram> nodes = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void killNodes() {
+        nodes.forEach(LoggedProgram::close);
+    }
+
+    @Test
+    void everyConfirmedWriteStaysAndNoTerminatedWorkerReturns() throws Exception {
+        start(Build.TODAY, Build.TODAY, Build.TODAY);
+
+        partitionAndHeal(startBesideVictim("partitioned"));
+        awaitAllWrites();
+
+        freezeAndThaw(startBesideVictim("frozen"));
+        awaitAllWrites();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TODAY, RELEASE_07, TODAY", "TODAY, TODAY, RELEASE_07"})
+    void besideRelease07OneCopyOfEachWorkerRemains(Build first, Build second, Build victim) throws Exception {
+        start(first, second, victim);
+
+        partitionAndHeal(List.of());
+        freezeAndThaw(List.of());
+    }
+
+    private void start(Build... builds) throws Exception {
+        Path cookie = folder.resolve("cookie");
+        for (int node = 0; node < builds.length; node++) {
+            List<String> arguments = new ArrayList<>(
+                    List.of("n" + node, cookie.toString(), ports.get(node).toString()));
+            ports.forEach(port -> arguments.add("127.0.0.1:" + port));
+            nodes.add(LoggedProgram.start(
+                    folder, "n" + node, List.of(), builds[node].classPath(), BasketNode.class, arguments));
+        }
+        awaitMembers(3, 0, 1, VICTIM);
+        write(0, "first");
+        awaitOneCopyEach();
+        askAll("keep-writing");
+    }
+
+    /// Starts further workers, and returns those that run on the two sound nodes.
+    private List<String> startBesideVictim(String prefix) throws IOException {
+        List<String> kept = new ArrayList<>();
+        for (String id : IntStream.range(0, 12).mapToObj(i -> prefix + i).toList()) {
+            // Both nodes need the record: one to end the worker, and one to take it over.
+            ask(0, "start " + id);
+            if (ask(VICTIM, "start " + id).contains("n" + VICTIM)) {
+                terminate(List.of(id));
+            } else {
+                kept.add(id);
+            }
+        }
+        assertThat(kept).isNotEmpty();
+        return kept;
+    }
+
+    private void terminate(List<String> ids) throws IOException {
+        assertThat(ask(0, ("terminate " + String.join(" ", ids)).strip())).isEqualTo(ids);
+    }
+
+    private void partitionAndHeal(List<String> ending) throws IOException {
+        ask(VICTIM, "block " + ports.get(0) + " " + ports.get(1));
+        ask(0, "block " + ports.get(VICTIM));
+        ask(1, "block " + ports.get(VICTIM));
+        terminate(ending);
+        awaitMembers(2, 0, 1);
+        awaitMembers(1, VICTIM);
+        write(0, "majority");
+        write(VICTIM, "minority");
+        askAll("block");
+        awaitOneCopyEach();
+    }
+
+    private void freezeAndThaw(List<String> ending) throws Exception {
+        signalVictim("STOP");
+        terminate(ending);
+        awaitMembers(2, 0, 1);
+        write(0, "awake");
+        signalVictim("CONT");
+        awaitOneCopyEach();
+    }
+
+    private void signalVictim(String signal) throws Exception {
+        Command.of(
+                        "sh",
+                        "-c",
+                        "kill -" + signal + " " + nodes.get(VICTIM).process().pid())
+                .run()
+                .assertSuccess();
+    }
+
+    private void write(int node, String item) throws IOException {
+        assertThat(ask(node, "write " + item)).isEqualTo(BasketNode.IDS);
+    }
+
+    private void awaitMembers(int count, int... on) {
+        for (int node : on) {
+            Poll.eventually(Waits.LIMIT, () -> assertThat(ask(node, "members")).hasSize(count));
+        }
+    }
+
+    private void awaitOneCopyEach() {
+        awaitMembers(3, 0, 1, VICTIM);
+        Poll.eventually(Waits.LIMIT, () -> {
+            assertThat(askAll("copies")).containsExactlyInAnyOrderElementsOf(BasketNode.IDS);
+            assertThat(askAll("unnamed")).as("workers without their names").isEmpty();
+        });
+    }
+
+    private void awaitAllWrites() {
+        Poll.eventually(
+                Waits.LIMIT,
+                () -> assertThat(askAll("missing")).as("lost writes").isEmpty());
+    }
+
+    private List<String> askAll(String command) throws IOException {
+        List<String> words = new ArrayList<>();
+        for (int node = 0; node < nodes.size(); node++) {
+            words.addAll(ask(node, command));
+        }
+        return words;
+    }
+
+    private List<String> ask(int node, String command) throws IOException {
+        LoggedProgram program = nodes.get(node);
+        int before = answers(program).size();
+        program.process().getOutputStream().write((command + "\n").getBytes(UTF_8));
+        program.process().getOutputStream().flush();
+        Waits.until(
+                "n" + node + " answers " + command,
+                () -> answers(program).size() > before || !program.process().isAlive());
+        assertThat(program.process().isAlive())
+                .as("n%d runs: %s", node, program.lines())
+                .isTrue();
+        return Stream.of(answers(program).getLast().split("[\\[\\] ]+", -1))
+                .skip(1)
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    /// Without a line that is still being written.
+    private static List<String> answers(LoggedProgram program) throws IOException {
+        return program.lines().stream()
+                .filter(line -> line.startsWith(BasketNode.ANSWER) && line.endsWith("]"))
+                .toList();
+    }
+}
