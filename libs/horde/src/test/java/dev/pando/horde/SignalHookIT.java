@@ -52,7 +52,18 @@ final class SignalHookIT {
 
             assertThat(program.lines())
                     .containsSubsequence("closed: false", "2 on peer@here", "closed: true")
-                    .noneMatch(line -> line.contains(ADVICE));
+                    .noneMatch(line -> line.contains(ADVICE) || line.contains("beforeStop"));
+        }
+    }
+
+    @Test
+    void aWorkerWithoutHandoffMovesWithAWarningThatNamesBeforeStop() throws Exception {
+        try (LoggedProgram program = start(Scenario.NO_HANDOFF)) {
+            terminate(program);
+
+            assertThat(program.complaints())
+                    .anySatisfy(text -> assertThat(text).contains("supervisor 'counters'", "Application.beforeStop"))
+                    .noneMatch(text -> text.contains(ADVICE));
         }
     }
 
@@ -158,11 +169,24 @@ final class SignalHookIT {
         }
     }
 
+    record Echo() implements GenServer<Tally.Next, Integer> {
+        @Override
+        public Integer init() {
+            return 0;
+        }
+
+        @Override
+        public Step<Integer> handle(Tally.Next next, Integer none) {
+            return Step.reply(next, "echo", none);
+        }
+    }
+
     private record Member(Node node, Cluster cluster, DistributedSupervisor workers) {
         static Member of(String name, Shutdown shutdown) {
             Host jvm = Host.jvm();
             Host host = new Host(jvm.scheduler(), jvm.clock(), jvm.entropy(), shutdown);
-            Node node = Node.start(new NodeName(name, "here"), Protocols.of(Tally.class), Resources.none(), host);
+            Node node = Node.start(
+                    new NodeName(name, "here"), Protocols.of(Tally.class, Echo.class), Resources.none(), host);
             Cluster cluster = Cluster.of(
                     node,
                     ClusterConfig.of("hooks")
@@ -172,7 +196,10 @@ final class SignalHookIT {
                     node,
                     cluster,
                     DistributedSupervisor.of(
-                            cluster, "counters", Placement.consistentHash(), id -> ChildSpec.of(id, new Tally())));
+                            cluster,
+                            "counters",
+                            Placement.consistentHash(),
+                            id -> ChildSpec.of(id, id.equals("echo") ? new Echo() : new Tally())));
         }
 
         Supervisor tree() {
@@ -187,6 +214,7 @@ final class SignalHookIT {
     private enum Scenario {
         OWN_HOOK,
         LAST_NODE,
+        NO_HANDOFF,
         EXIT_IN_HANDLER
     }
 
@@ -206,6 +234,10 @@ final class SignalHookIT {
                 case EXIT_IN_HANDLER -> {
                     addPeer(app);
                     app.workers().router().cast("ada", new Tally.Quit(7));
+                }
+                case NO_HANDOFF -> {
+                    app.workers().router().call("echo", new Tally.Next(), TIMEOUT);
+                    addPeer(app);
                 }
                 case LAST_NODE -> {}
             }

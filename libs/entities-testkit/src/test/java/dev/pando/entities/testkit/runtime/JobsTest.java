@@ -6,7 +6,11 @@ import dev.pando.DeadLetter;
 import dev.pando.Job;
 import dev.pando.JobOptions;
 import dev.pando.Pando;
+import dev.pando.core.Application;
+import dev.pando.core.Node;
 import dev.pando.core.Self;
+import dev.pando.core.internal.lifecycle.NodeDrain;
+import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import dev.pando.entities.testkit.internal.Interceptor;
 import dev.pando.entities.testkit.runtime.Journal.Charge;
 import dev.pando.sql.internal.entities.Operation;
@@ -172,6 +176,32 @@ final class JobsTest extends RuntimeFixture {
     void aGracefulShutdownLetsAJobFinish() {
         start();
         cluster.nodes().shutDown(startJob(Duration.ofSeconds(9)));
+
+        assertOutcome("c by run 1");
+    }
+
+    /// Spring drains a node before it closes it, and the node claims jobs meanwhile.
+    @Test
+    void aSlowDrainLeavesAJobItsTime() {
+        start();
+        String name = startJob(Duration.ofSeconds(27));
+        Node node = cluster.nodes().member(name).node();
+        NodeDrain drain = NodeLifecycle.of(node).drain();
+        cluster.nodes().run(node, () -> {
+            drain.add(new NodeDrain.Part() {
+                @Override
+                public void drain(Duration limit, boolean isJvmEnding) {
+                    Self.sleep(Duration.ofSeconds(19));
+                }
+
+                @Override
+                public boolean runsProcesses() {
+                    return false;
+                }
+            });
+            var _ = drain.run(Application.DEADLINE);
+        });
+        cluster.nodes().shutDown(name);
 
         assertOutcome("c by run 1");
     }
