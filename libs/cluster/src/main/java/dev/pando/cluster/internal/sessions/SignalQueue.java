@@ -203,18 +203,27 @@ final class SignalQueue {
         }
     }
 
-    /// Waits until all that was added has been handed to the engine; `false` when the time is up.
+    /// Waits until all that was added has been handed to the engine; `false` when the time is up. An interrupt
+    /// does not end the wait, because a node whose deadline kills its processes must still send their last signals.
     boolean awaitSent(Clock clock, long deadlineNanos) {
-        while (clock.nanos() - deadlineNanos < 0) {
-            synchronized (this) {
-                if (closed || (!sending && control.isEmpty() && blocks.isEmpty())) {
-                    return true;
+        boolean isInterrupted = false;
+        try {
+            while (clock.nanos() - deadlineNanos < 0) {
+                synchronized (this) {
+                    if (closed || (!sending && control.isEmpty() && blocks.isEmpty())) {
+                        return true;
+                    }
+                    leaving.add(Thread.currentThread());
                 }
-                leaving.add(Thread.currentThread());
+                isInterrupted |= Thread.interrupted();
+                scheduler.parkUntil(deadlineNanos);
             }
-            scheduler.parkUntil(deadlineNanos);
+            return false;
+        } finally {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
-        return false;
     }
 
     synchronized PeerInfo info(
