@@ -23,8 +23,15 @@ public record Finding(Rule rule, boolean isRegression, Plan plan) {
     private static final String REGRESSION = "worse ";
 
     /// The options that only make a fault likely to show.
-    private static final Set<Option> TRAFFIC =
-            EnumSet.of(Option.NODES, Option.WORKERS, Option.TRICKLE, Option.BURSTS, Option.LOAD, Option.LATENCY);
+    private static final Set<Option> TRAFFIC = EnumSet.of(
+            Option.NODES,
+            Option.WORKERS,
+            Option.TRICKLE,
+            Option.BURSTS,
+            Option.LOAD,
+            Option.LATENCY,
+            Option.CALLS_ONCE,
+            Option.MARGIN);
 
     /// The faults of today's build that nobody has fixed yet, from `known-faults.txt`.
     public static List<Finding> known() {
@@ -47,12 +54,11 @@ public record Finding(Rule rule, boolean isRegression, Plan plan) {
                 Plan.parse(halves.getLast()));
     }
 
-    /// Whether another finding is probably a case of this shrunk one. It must break the same rule with the same kind
-    /// of worker, and have these options, with at least a quarter of their values, and a fault if this one has any.
+    /// Whether another finding is probably a case of this shrunk one. It must break the same rule,
+    /// and have these options, with at least a quarter of their values, and a fault if this one has any.
     public boolean explains(Finding other) {
         return rule == other.rule
                 && isRegression == other.isRegression
-                && plan.hasHandoff() == other.plan.hasHandoff()
                 && (plan.equals(plan.withoutFaults()) || !other.plan.equals(other.plan.withoutFaults()))
                 && plan.options().keySet().stream()
                         .allMatch(

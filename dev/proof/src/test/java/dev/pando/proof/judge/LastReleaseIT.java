@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.pando.proof.judge.check.Outcome;
 import dev.pando.proof.judge.history.Event.Started;
 import dev.pando.proof.judge.plan.Plan;
 import dev.pando.proof.judge.play.Run;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.slf4j.LoggerFactory;
 
 /// Generated applications break no guarantee, and fare no worse than on the last release, apart from the known faults.
@@ -65,9 +68,17 @@ final class LastReleaseIT {
                     .filteredOn(known -> Search.withSeeds(known.plan(), SEEDS_OF_A_FAULT).stream()
                             .map(known::with)
                             .noneMatch(search::shows))
-                    .as("fixed faults: remove them from known-faults.txt")
+                    .as("fixed faults: move them from known-faults.txt to fixed-faults.txt")
                     .isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "fixed-faults.txt")
+    void aFixedFaultStaysFixed(String line) {
+        Outcome outcome = today.play(Finding.parse(line).plan());
+
+        assertThat(outcome.violatedRules().stream().map(outcome::violation)).isEmpty();
     }
 
     @Test

@@ -53,10 +53,16 @@ public record Outcome(List<Harm> harms, double idleStopMillis) {
                 .toList();
     }
 
-    /// Whether a rule's harm, excused or not, is new or several times as frequent as on the baseline.
+    /// Whether a rule's harm, excused or not, is new or several times as frequent as on the baseline. It does not
+    /// count as the price for fewer harms of a graver kind.
     public boolean isWorseThan(Outcome baseline, Rule rule) {
         // A baseline runs no health checks.
         if (rule == Rule.WRONG_HEALTH || rule == Rule.BROKEN_BUILD_READY) {
+            return false;
+        }
+        if (Stream.of(Rule.values())
+                .anyMatch(other -> other.isGraverThan(rule)
+                        && of(other).count() < baseline.of(other).count())) {
             return false;
         }
         return rule == Rule.SLOW_STOP

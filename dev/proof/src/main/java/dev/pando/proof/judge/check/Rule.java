@@ -36,6 +36,19 @@ public enum Rule {
         this.guarantee = guarantee;
     }
 
+    /// Wrong effects and lost data are graver than failed calls, and those are graver than wasted time.
+    boolean isGraverThan(Rule other) {
+        return rank() < other.rank();
+    }
+
+    private int rank() {
+        return switch (this) {
+            case SLOW_STOP, UNBALANCED -> 2;
+            case FAILED_CALL, REFUSED_CALL, FAILED_TERMINATE -> 1;
+            default -> 0;
+        };
+    }
+
     /// Words of the row.
     public String guarantee() {
         return guarantee;

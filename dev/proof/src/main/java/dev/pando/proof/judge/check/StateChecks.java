@@ -241,17 +241,22 @@ final class StateChecks {
                                         circumstances.stops.getLast().isRushed()))));
     }
 
-    private static boolean isSecond(Started start) {
-        return !start.isRestored() && !start.rivals().isEmpty();
+    /// A process that has moved lives on for a while, and only forwards messages.
+    private boolean isSecond(Started start) {
+        List<String> moved = starts.stream()
+                .filter(earlier -> earlier.isRestored() && earlier.millis() < start.millis())
+                .flatMap(earlier -> earlier.rivals().stream())
+                .toList();
+        return !start.isRestored() && !moved.containsAll(start.rivals());
     }
 
     private boolean hasSecondStart() {
-        return starts.stream().anyMatch(StateChecks::isSecond);
+        return starts.stream().anyMatch(this::isSecond);
     }
 
     private Stream<Harm> secondStarts() {
         return starts.stream()
-                .filter(StateChecks::isSecond)
+                .filter(this::isSecond)
                 .filter(start -> servesAround(start, List.of(start.process())) && servesAround(start, start.rivals()))
                 .map(start -> {
                     Span init = Span.at(start).widen(plan.get(Option.START), 0);
