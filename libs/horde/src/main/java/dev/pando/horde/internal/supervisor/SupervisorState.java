@@ -438,7 +438,9 @@ final class SupervisorState {
         updates.finish();
         catchUpOnTimers();
         peers.announceBuild();
-        shutdown.answerIfDone(guard::seesMajority);
+        if (!guard.isStoppingChildren()) {
+            shutdown.answerIfDone(guard::seesMajority);
+        }
     }
 
     /// Timers wait in the mailbox, behind a backlog or a batch.

@@ -74,4 +74,9 @@ public interface Guard {
     default void answerPing(Pid asker) {}
 
     default void markStopped(Pid pid) {}
+
+    /// Whether processes still run that the loss of the quorum has asked to stop.
+    default boolean isStoppingChildren() {
+        return false;
+    }
 }

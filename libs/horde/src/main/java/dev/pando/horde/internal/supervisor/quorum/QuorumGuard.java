@@ -427,6 +427,11 @@ public final class QuorumGuard implements Guard {
     }
 
     @Override
+    public boolean isStoppingChildren() {
+        return !stopping.isEmpty();
+    }
+
+    @Override
     public void markStopped(Pid pid) {
         stopping.remove(pid);
     }
