@@ -150,6 +150,10 @@ final class Departure {
     private long holdEnd(Waiting waiting, long at) {
         Export when = waiting.order.when().orElseThrow();
         long forReplies = when.repliesUntilNanos() - at;
+        if (linkedWork.hasTakenLongerThan(when.workUntilNanos() - at - HOLD_NANOS)) {
+            // More such work would not end in time.
+            return when.workUntilNanos();
+        }
         if (at - waiting.sinceNanos < HOLD_NANOS) {
             return waiting.sinceNanos + HOLD_NANOS;
         }

@@ -12,6 +12,8 @@ final class LinkedWork {
         final Pid process;
         final Request request;
         final long linkedNanos;
+        /// How long it had run when [#isRunning] last found it running.
+        long ageNanos;
         /// The mailbox's end once the process had exited. Its result, if it has sent one, comes before that.
         @Nullable
         Integer mailboxEnd;
@@ -26,6 +28,7 @@ final class LinkedWork {
     private final LocalProcess self;
     private final List<Job> jobs = new ArrayList<>(1);
     private int sweepAtSize;
+    private long longestFinishedNanos;
 
     LinkedWork(LocalProcess self) {
         this.self = self;
@@ -40,8 +43,21 @@ final class LinkedWork {
     }
 
     boolean isRunning(@Nullable Answers answers) {
-        jobs.removeIf(job -> isOver(job, answers));
+        jobs.removeIf(job -> {
+            boolean isOver = isOver(job, answers);
+            if (isOver) {
+                longestFinishedNanos = Math.max(longestFinishedNanos, job.ageNanos);
+            } else {
+                job.ageNanos = self.node.host().clock().nanos() - job.linkedNanos;
+            }
+            return isOver;
+        });
         return !jobs.isEmpty();
+    }
+
+    /// Whether work that a move has waited for took longer than this.
+    boolean hasTakenLongerThan(long nanos) {
+        return longestFinishedNanos > Math.max(0, nanos);
     }
 
     /// Whether the last [#isRunning] has found work that was linked by this time.

@@ -198,12 +198,13 @@ final class AcceptedWorkTest {
         assertAnsweredOnce(answers);
     }
 
-    @Test
-    void aStreamOfSlowLinkedWorkFailsNoCall() {
+    @ParameterizedTest
+    @ValueSource(ints = {3_000, 7_000})
+    void aStreamOfSlowLinkedWorkFailsNoCall(int millis) {
         Pod old = new Pod().start().with("plain", "moving");
-        var answers = new Pod().start().stream(new Pay(Style.LINKED, 3_000), "plain", "moving");
+        var answers = new Pod().start().stream(new Pay(Style.LINKED, millis), "plain", "moving");
 
-        assertThat(old.shutDown()).isLessThan(ofSeconds(9));
+        assertThat(old.shutDown()).isLessThan(ofMillis(2L * millis + 2_000));
 
         assertAnsweredOnce(answers);
     }
@@ -343,6 +344,22 @@ final class AcceptedWorkTest {
         old.cast("plain", new Spin());
 
         assertThat(old.shutDown()).isLessThan(ofSeconds(6));
+    }
+
+    @Test
+    void aNodeThatLosesItsQuorumInAShutdownWaitsForTerminate() {
+        options = SupervisorOptions.of(Placement.quorum("n1", "n2"));
+        List<Pod> pods = List.of(new Pod().start(), new Pod().start());
+        Pod first = pods.getFirst();
+        first.with("moving").move("moving", first);
+        first.call("moving", new TrapExits());
+        first.cast("moving", new Click(1_000));
+        effects.clear();
+
+        pods.forEach(pod -> pod.node.host().scheduler().start("main", pod.node::close));
+        simulation.runFor(ofSeconds(5));
+
+        assertThat(effects).containsExactly("click", "terminate");
     }
 
     @Test
