@@ -36,6 +36,9 @@ final class GenServerLoop<M, S> implements Loop {
 
     private @Nullable S state;
     private @Nullable Answers answers;
+    /// Any thread may read it.
+    volatile boolean hasHandledRequestWithId;
+
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension<S> suspension;
     private @Nullable LoadShedder shedder;
@@ -218,6 +221,9 @@ final class GenServerLoop<M, S> implements Loop {
     /// reason is `Timeout`, say, the caller of this server would think that its own call had timed out, and retry
     /// it. So a caller that retries gets a `Crash` instead.
     private Step<S> handleRequest(Object message, S before) throws Exception {
+        if (currentId != null && !hasHandledRequestWithId) {
+            hasHandledRequestWithId = true;
+        }
         try {
             return server.handle(accepted(message), before);
         } catch (ExitException e) {

@@ -190,6 +190,12 @@ final class ProcessInternals extends ProcessAccess {
     }
 
     @Override
+    public boolean hasHandledRequestWithId(Node node, Pid server) {
+        LocalProcess process = node.here(server);
+        return process != null && process.loop() instanceof GenServerLoop<?, ?> loop && loop.hasHandledRequestWithId;
+    }
+
+    @Override
     public List<Down> waitingDowns() {
         List<Down> found = new ArrayList<>();
         requireNonNull(Self.orNull()).mailbox.forEach(item -> {

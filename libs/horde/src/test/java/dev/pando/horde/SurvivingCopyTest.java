@@ -233,6 +233,23 @@ class SurvivingCopyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRoutersRequestToTheFailoverCountsAsALaterStart(boolean hasQuorum) {
+        try (var baskets = new Baskets(3, hasQuorum ? QUORUM : ORDER, Plain::new)) {
+            baskets.add("n1", "ada", "ended");
+            baskets.isolate("n1");
+            assertThat(baskets.terminate("n1", "ada")).isTrue();
+            baskets.add("n3", "ada", "new");
+            baskets.runFor(1);
+
+            baskets.heal();
+
+            assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo("n2");
+            assertThat(baskets.add("n1", "ada")).containsExactly("new");
+        }
+    }
+
     @Test
     void aPassivationEndsNoFailover() {
         var options = SupervisorOptions.of(ORDER).passivateAfter(Duration.ofSeconds(20));
@@ -268,7 +285,8 @@ class SurvivingCopyTest {
                 baskets.runFor(10);
             }
             baskets.add("n2", "ada", "new");
-            baskets.add("n3", "ada", "ended");
+            // Unlike a router's request, this one would not start an ended worker.
+            baskets.on("n3", all -> Self.call(all.lookup("ada").orElseThrow(), new Baskets.Add(List.of("ended"))));
 
             baskets.heal();
 

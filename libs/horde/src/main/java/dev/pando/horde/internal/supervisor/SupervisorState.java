@@ -456,6 +456,7 @@ final class SupervisorState {
         pending.expire(node.host().clock().nanos());
         arrivals.release();
         records.askOverdue();
+        records.renewRequested();
         restores.tick();
         deployCheck.evaluate();
         quorumChanges.check();

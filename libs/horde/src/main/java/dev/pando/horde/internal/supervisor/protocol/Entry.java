@@ -79,6 +79,26 @@ public record Entry(
         return new Entry(key, claim, version, spec, state, pid, crashed, handedOver, stateOrigin, orphan.firstStart);
     }
 
+    /// Whether an end before this copy's failover ends it too.
+    public boolean predatesItsFailover() {
+        return firstStart < claim.origin().stamp();
+    }
+
+    /// A later version of the record, whose failover counts as its first start.
+    public Entry renewed(long later) {
+        return new Entry(
+                key,
+                claim,
+                later,
+                spec,
+                state,
+                pid,
+                crashed,
+                handedOver,
+                stateOrigin,
+                claim.origin().stamp());
+    }
+
     /// A later version of the record, see [Claim#promoted].
     public Entry promoted(long later) {
         return new Entry(key, claim.promoted(), later, spec, state, pid, crashed, handedOver, stateOrigin, firstStart);

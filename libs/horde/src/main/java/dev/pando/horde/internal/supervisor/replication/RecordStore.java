@@ -7,6 +7,7 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildState;
@@ -20,9 +21,11 @@ import dev.pando.horde.internal.supervisor.protocol.Tombstone;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +51,8 @@ public final class RecordStore {
     private final ReplicationAcks acks;
     /// The states that a record does not distinguish.
     private final Map<Payload, LocalState.Stopping> stopping = new HashMap<>();
+    /// The local workers that have failed over, and that no router has asked for since.
+    private final Set<Payload> unrequested = new LinkedHashSet<>();
     /// Whether a [SupervisorProtocol.Flush] is scheduled.
     private boolean flushing;
 
@@ -178,6 +183,18 @@ public final class RecordStore {
         replica.put(get(key).filter(Entry::yields).map(claimed::succeeding).orElse(claimed));
     }
 
+    /// Lets each failover that has served a router count as a start, so that no earlier end drops its writes.
+    /// Had this node known of such an end, the request would have started the worker again. Called every second.
+    public void renewRequested() {
+        for (Payload key : List.copyOf(unrequested)) {
+            mine(key)
+                    .filter(entry -> entry.state() == ChildState.RUNNING
+                            && ProcessAccess.get()
+                                    .hasHandledRequestWithId(node, entry.pid().orElseThrow()))
+                    .ifPresent(entry -> put(entry.renewed(node.hybridClock().nextAfter(entry.version()))));
+        }
+    }
+
     /// See [Claim#promoted].
     public void promote(Entry mine) {
         put(mine.promoted(node.hybridClock().nextAfter(mine.version())));
@@ -220,6 +237,11 @@ public final class RecordStore {
 
     private void putLocally(Entry entry) {
         replica.put(entry);
+        if (entry.predatesItsFailover() && directory.hasWorkers()) {
+            unrequested.add(entry.key());
+        } else {
+            unrequested.remove(entry.key());
+        }
         if (!entry.serves() || mayKnow(Self.pid(), entry)) {
             directory.put(entry);
         }
@@ -454,6 +476,7 @@ public final class RecordStore {
     }
 
     private void forgetLocalData(Entry entry) {
+        unrequested.remove(entry.key());
         stopping.remove(entry.key());
         acks.drop(entry.claim().token());
         peers.release(entry.claim().token());
