@@ -24,14 +24,7 @@ public record Finding(Rule rule, boolean isRegression, Plan plan) {
 
     /// The options that only make a fault likely to show.
     private static final Set<Option> TRAFFIC = EnumSet.of(
-            Option.NODES,
-            Option.WORKERS,
-            Option.TRICKLE,
-            Option.BURSTS,
-            Option.LOAD,
-            Option.LATENCY,
-            Option.CALLS_ONCE,
-            Option.MARGIN);
+            Option.NODES, Option.WORKERS, Option.TRICKLE, Option.BURSTS, Option.LOAD, Option.LATENCY, Option.MARGIN);
 
     /// The faults of today's build that nobody has fixed yet, from `known-faults.txt`.
     public static List<Finding> known() {

@@ -26,6 +26,7 @@ public final class Search {
 
     private final Release subject;
     private final Optional<Release> baseline;
+    private final List<Finding> known;
     /// How many plans each known or reported finding has explained.
     private final Map<Finding, Integer> cases = new LinkedHashMap<>();
 
@@ -33,14 +34,20 @@ public final class Search {
     public Search(Release subject, Optional<Release> baseline, List<Finding> known) {
         this.subject = subject;
         this.baseline = baseline;
+        this.known = List.copyOf(known);
         known.forEach(finding -> cases.put(finding, 0));
     }
 
     /// Shrinks the findings of a plan that the subject has played, unless earlier ones explain them.
     public List<Report> examine(Plan plan, Outcome outcome) {
         List<Report> reports = new ArrayList<>();
-        for (Finding finding : findings(plan, outcome)) {
-            if (countIfExplained(finding)) {
+        List<Finding> findings = findings(plan, outcome);
+        // One fault breaks several rules: a lost state also fails calls, and repeats effects.
+        boolean hasKnownCause = findings.stream()
+                .anyMatch(finding ->
+                        !finding.isRegression() && known.stream().anyMatch(fault -> fault.explains(finding)));
+        for (Finding finding : findings) {
+            if (countIfExplained(finding) || (hasKnownCause && !finding.isRegression())) {
                 continue;
             }
             Finding shrunk = shrink(finding);

@@ -2,6 +2,7 @@ package dev.pando.proof.judge.check;
 
 import dev.pando.proof.judge.history.Event;
 import dev.pando.proof.judge.history.Event.At;
+import dev.pando.proof.judge.history.Event.Busy;
 import dev.pando.proof.judge.history.Event.Confirmed;
 import dev.pando.proof.judge.history.Event.Performed;
 import dev.pando.proof.judge.history.Event.Phase;
@@ -37,7 +38,12 @@ final class Circumstances {
 
     /// @param isRushed whether the application's callbacks need more time than the shutdown has
     /// @param isOfCluster whether all nodes stop, at the end of the run
-    record Stop(String instance, Span span, boolean isRushed, boolean isOfCluster) {}
+    record Stop(At signal, Span span, boolean isRushed, boolean isOfCluster) {
+
+        String instance() {
+            return signal.instance();
+        }
+    }
 
     record Fault(At victim, boolean isCrash, Span span) {
 
@@ -129,7 +135,15 @@ final class Circumstances {
         if (history.timeOf(signal.instance(), Phase.READY) > signal.millis()) {
             needed += plan.get(Option.SLOW_CHILD);
         }
-        return new Stop(signal.instance(), span, needed > drainMillis(), isOfCluster);
+        // Workers without Handoff, and a singleton, move only after the later children have stopped.
+        if (plan.has(Option.PLAIN) || plan.has(Option.CALLS_SERVICES)) {
+            needed += history.all(Busy.class)
+                    .filter(busy -> busy.worker().isEmpty() && busy.instance().equals(signal.instance()))
+                    .mapToDouble(busy -> Math.max(0, busy.until() - span.from()))
+                    .max()
+                    .orElse(0);
+        }
+        return new Stop(signal.at(), span, needed > drainMillis(), isOfCluster);
     }
 
     /// The time from a signal until a sound node is ready that outlasts the shutdown.
@@ -222,11 +236,26 @@ final class Circumstances {
         return stops.stream().filter(stop -> stop.instance().equals(instance)).findFirst();
     }
 
-    Optional<Excuse> rushedStop(Span span) {
-        return Excuse.DEADLINE.when(stops.stream()
-                .filter(stop -> !stop.isOfCluster())
-                .anyMatch(stop ->
-                        stop.isRushed() && stop.span().widen(0, RECOVERY_MILLIS).overlaps(span)));
+    /// Whether the victim of a fault has shut down before it found its peers again.
+    boolean hasExitedInIsolation(Fault fault) {
+        return stops.stream()
+                .filter(stop -> !stop.isOfCluster()
+                        && stop.signal().node().equals(fault.victim().node()))
+                .anyMatch(stop -> stop.span().overlaps(fault.withRecovery()));
+    }
+
+    /// Whether a shutdown has run out of time while no other node was ready.
+    boolean hasStoppedAlone(Span span) {
+        return rushedStops().anyMatch(stop -> stop.span().overlaps(span) && waitForSuccessor(stop.span()) > 0);
+    }
+
+    Stream<Stop> rushedStops() {
+        return stops.stream().filter(stop -> stop.isRushed() && !stop.isOfCluster());
+    }
+
+    private Optional<Excuse> rushedStop(Span span) {
+        return Excuse.DEADLINE.when(rushedStops()
+                .anyMatch(stop -> stop.span().widen(0, RECOVERY_MILLIS).overlaps(span)));
     }
 
     /// A feed's casts start second copies once the join has timed out.

@@ -28,12 +28,14 @@ import java.util.stream.Stream;
 /// The checks of the nodes: their counts of lost states, their health, their queues and their shutdowns.
 final class ClusterChecks {
 
-    /// `docker stop` grants so much.
+    /// `docker stop` kills a node a second later.
     private static final int IDLE_STOP_MILLIS_MAX = 9_000;
     /// A subscription closes after 5 s beyond its `backlogMax`.
     private static final int BACKLOG_MILLIS_MAX = 10_000;
     /// A new node halts after the restores of so many workers have failed.
     private static final int FAILED_RESTORES_MAX = 3;
+    /// It gets this long to do so.
+    private static final int HALT_MILLIS = 2_000;
 
     private static final List<String> CHECKS_OF_THE_PAST = List.of(".states-lost", ".starts-failed", ".capacity");
 
@@ -97,24 +99,29 @@ final class ClusterChecks {
         return health.failing().stream().anyMatch(check -> check.endsWith(suffix));
     }
 
-    /// A restore that succeeds elsewhere proves that the build is at fault.
     private Stream<Harm> halts() {
         int proofsMax = plan.has(Option.TWO_SUPERVISORS) ? 2 * FAILED_RESTORES_MAX : FAILED_RESTORES_MAX;
         return history.all(Health.class)
                 .filter(health -> !fails(health, ".types"))
-                .filter(health -> history.all(RestoreFailed.class)
-                                .filter(failed -> failed.instance().equals(health.instance()))
-                                .filter(failed -> history.all(Started.class)
-                                        .anyMatch(start -> start.isRestored()
-                                                && start.worker().equals(failed.worker())
-                                                && Span.between(failed, health)
-                                                        .widen(0, -Circumstances.MAILBOX_WAIT_MILLIS)
-                                                        .contains(start.millis())))
-                                .map(RestoreFailed::worker)
-                                .distinct()
-                                .count()
-                        >= proofsMax)
+                .filter(health -> provenFailures(health) >= proofsMax)
                 .map(health -> Harm.of(Rule.BROKEN_BUILD_READY, health, circumstances.disruption(wholeRun())));
+    }
+
+    /// A restore that succeeds elsewhere proves that the build is at fault.
+    private long provenFailures(Health probe) {
+        return history.all(RestoreFailed.class)
+                .filter(failed -> failed.instance().equals(probe.instance()))
+                .filter(failed ->
+                        isRestored(failed.worker(), Span.between(failed, probe).widen(0, -HALT_MILLIS)))
+                .map(RestoreFailed::worker)
+                .distinct()
+                .count();
+    }
+
+    private boolean isRestored(String worker, Span span) {
+        return history.all(Started.class)
+                .anyMatch(
+                        start -> start.isRestored() && start.worker().equals(worker) && span.contains(start.millis()));
     }
 
     private Stream<Harm> nodes() {

@@ -30,10 +30,12 @@ public record Outcome(List<Harm> harms, double idleStopMillis) {
         List<Harm> harms = new ArrayList<>();
         List<String> damaged = new ArrayList<>();
         history.byWorker().forEach((id, worker) -> {
-            var states = new StateChecks(circumstances, worker);
-            states.harms().forEach(harms::add);
-            new RequestChecks(circumstances, worker).harms().forEach(harms::add);
-            if (states.hasCountableLoss()) {
+            WorkerLife life = WorkerLife.of(worker, circumstances.end);
+            var writes = new WriteChecks(circumstances, life);
+            writes.harms().forEach(harms::add);
+            new CopyChecks(circumstances, life).harms().forEach(harms::add);
+            new RequestChecks(circumstances, life).harms().forEach(harms::add);
+            if (writes.hasCountableLoss()) {
                 damaged.add(id);
             }
         });

@@ -11,9 +11,7 @@ import dev.pando.proof.judge.history.Event.Phase;
 import dev.pando.proof.judge.history.Event.Published;
 import dev.pando.proof.judge.history.Event.Sent;
 import dev.pando.proof.judge.history.Event.ServiceFailed;
-import dev.pando.proof.judge.history.Event.Started;
 import dev.pando.proof.judge.history.Event.TerminateFailed;
-import dev.pando.proof.judge.history.Event.Threw;
 import dev.pando.proof.judge.history.Event.Via;
 import dev.pando.proof.judge.history.History;
 import dev.pando.proof.judge.plan.Option;
@@ -35,20 +33,24 @@ final class RequestChecks {
     private static final int CRASH_PAUSE_MILLIS = 10_000;
     /// A node that shuts down drops its casts if none is delivered for this long.
     private static final int CAST_STALL_MILLIS = 5_000;
+    /// The longest attempt of a router.
+    private static final int ATTEMPT_MILLIS = 5_000;
     /// A refused call counts as answerable if it had this much more time than it needs.
     private static final int SPARE_MILLIS = 100;
 
     private final Circumstances circumstances;
     private final Plan plan;
     private final History cluster;
+    private final WorkerLife life;
     private final History worker;
     private final Map<Long, List<Effect>> effects;
 
-    RequestChecks(Circumstances circumstances, History worker) {
+    RequestChecks(Circumstances circumstances, WorkerLife life) {
         this.circumstances = circumstances;
         this.plan = circumstances.plan;
         this.cluster = circumstances.history;
-        this.worker = worker;
+        this.life = life;
+        this.worker = life.history();
         this.effects = worker.all(Effect.class)
                 .collect(Collectors.groupingBy(Effect::write, LinkedHashMap::new, Collectors.toList()));
     }
@@ -68,11 +70,10 @@ final class RequestChecks {
     private Optional<Excuse> disruption(Span span) {
         Span restart = span.widen(CRASH_PAUSE_MILLIS + circumstances.moveMillis(), 0);
         return Excuse.CRASH
-                .when(worker.all(Threw.class).anyMatch(threw -> restart.contains(threw.millis())))
+                .when(life.hasThrown(restart))
                 .or(() -> circumstances.disruption(span))
-                .or(() -> Excuse.LOSING_COPY.when(worker.all(Started.class)
-                        .anyMatch(start ->
-                                !start.isRestored() && !start.rivals().isEmpty() && restart.contains(start.millis()))));
+                .or(() -> Excuse.LOSING_COPY.when(
+                        life.secondStarts().stream().anyMatch(start -> restart.contains(start.millis()))));
     }
 
     private Stream<Harm> repeatedEffects() {
@@ -117,11 +118,22 @@ final class RequestChecks {
                 });
     }
 
+    /// A refusal after an attempt that has timed out is reported as an early timeout.
+    private static boolean isRefusal(Failed failed) {
+        double left =
+                failed.call().timeout() - Span.between(failed.call(), failed).length();
+        return failed.failure() == Failure.REFUSED
+                || (failed.failure() == Failure.TIMEOUT
+                        && left > SPARE_MILLIS
+                        && left < ATTEMPT_MILLIS
+                        && failed.call().timeout() > ATTEMPT_MILLIS);
+    }
+
     /// Whether the worker has refused a call, and then idled for as long as that call would have taken.
     private boolean isRefusedInVain(Failed failed) {
         Sent call = failed.call();
         Span needed = Span.at(failed).widen(0, call.cost() + plan.get(Option.LINKED_REPLY) + SPARE_MILLIS);
-        return failed.failure() == Failure.REFUSED
+        return isRefusal(failed)
                 && !plan.has(Option.CALLS_NEIGHBOUR)
                 && plan.get(Option.LOAD) < 100
                 && needed.to() < call.millis() + call.timeout()
@@ -136,8 +148,8 @@ final class RequestChecks {
                     plan.has(Option.LINKED_REPLY) && circumstances.moveMillis() > 0.75 * circumstances.drainMillis());
         }
         double idle = time.idleMillis(worker.all(Busy.class).filter(busy -> busy.write() != call.write()));
-        return Excuse.OVERLOAD.when(failed.failure() == Failure.REFUSED
-                || idle < call.cost() + plan.get(Option.LINKED_REPLY) + Circumstances.SLACK_MILLIS);
+        return Excuse.OVERLOAD.when(
+                isRefusal(failed) || idle < call.cost() + plan.get(Option.LINKED_REPLY) + Circumstances.SLACK_MILLIS);
     }
 
     private Stream<Harm> otherFailures() {

@@ -10,7 +10,7 @@ public enum Rule {
     UNMERGED_WRITE("`Handoff.merge` gives the surviving copy of a worker the state of every other copy"),
     /// A partition or pause has cost the writes of a worker that was never on its victim.
     WRONG_SURVIVOR("Of two copies of a worker, the one that never failed over survives"),
-    MISCOUNTED_LOSS("Health reports each"),
+    MISCOUNTED_LOSS("is in the surviving copy, was given to `merge`, or is counted as lost"),
     WRONG_HEALTH("Health reports each"),
     FAILED_CALL("A router retries until the caller's timeout."),
     REFUSED_CALL("It refuses the calls that it cannot answer in time"),

@@ -43,6 +43,8 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
         return plan.with(Option.NODES, plan.nodes()).with(new Schedule(plan, random).draw());
     }
 
+    /// Reads a line. Without `seed`, `nodes` and `workers`, those are 1, 3 and 6.
+    ///
     /// @throws IllegalArgumentException if the line is no plan; the message names the wrong word
     public static Plan parse(String line) {
         List<String> halves = List.of(line.split("\\|", 2));

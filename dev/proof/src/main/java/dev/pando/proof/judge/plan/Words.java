@@ -12,6 +12,8 @@ public final class Words {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /// The constant of a name.
+    ///
     /// @throws IllegalArgumentException if no constant has this name
     public static <E extends Enum<E>> E parse(String word, E[] constants) {
         return Stream.of(constants)

@@ -15,6 +15,7 @@ import dev.pando.core.Call;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Name;
 import dev.pando.core.NodeName;
+import dev.pando.core.Pid;
 import dev.pando.core.Restart;
 import dev.pando.core.Self;
 import dev.pando.core.Strategy;
@@ -194,13 +195,16 @@ final class Tree {
             for (Child child : supervisor.children()) {
                 if (child.owner().equals(instance.node.name())) {
                     // The judge finds the writes that a failed read has cost.
-                    var _ = Clients.attempt(() -> child.pid()
-                            .ifPresent(pid -> world.record(new Collected(
-                                    instance.at(), child.id(), Self.call(pid, new Worker.Read(), COLLECT_TIMEOUT)))));
+                    child.pid().ifPresent(pid -> Clients.attempt(() -> collect(child.id(), pid)));
                     world.record(new Busy(begun, "", world.now(), 0));
                 }
             }
         }
+    }
+
+    private void collect(String id, Pid worker) {
+        List<Long> writes = Self.call(worker, new Worker.Read(), COLLECT_TIMEOUT);
+        world.record(new Collected(instance.at(), id, writes));
     }
 
     private void subscribe() {
