@@ -394,7 +394,7 @@ public final class DistributedSupervisor implements Supervisable {
                 throw new ExitException(new ExitReason.Timeout(timeout));
             }
             NodeName owner = ownerOf(id);
-            Terminated outcome = node.call(server.on(owner), new SupervisorProtocol.Terminate(id), left);
+            Terminated outcome = terminateOn(owner, id, left);
             if (outcome == Terminated.NO_QUORUM) {
                 throw new ExitException(new ExitReason.NoQuorum(owner));
             }
@@ -403,6 +403,19 @@ public final class DistributedSupervisor implements Supervisable {
                 return outcome == Terminated.DONE;
             }
             Retry.pause(node, MOVED_RETRY_DELAY);
+        }
+    }
+
+    private Terminated terminateOn(NodeName owner, String id, Duration timeout) {
+        try {
+            return node.call(server.on(owner), new SupervisorProtocol.Terminate(id), timeout);
+        } catch (ExitException e) {
+            // A supervisor that stops gracefully has handed its workers over.
+            boolean hasStopped = e.reason().isShutdown() || e.reason() instanceof ExitReason.NoProcess;
+            if (hasStopped && !owner.equals(node.name())) {
+                return Terminated.ELSEWHERE;
+            }
+            throw e;
         }
     }
 
