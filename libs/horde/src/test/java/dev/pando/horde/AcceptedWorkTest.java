@@ -30,6 +30,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -221,6 +222,21 @@ final class AcceptedWorkTest {
 
         assertThat(next.accounts.children()).map(Child::owner).contains(next.node.name());
         assertAnsweredOnce(answers);
+    }
+
+    @Test
+    void rebalancingFollowsWorkersThatWereInTransitWhenANodeJoined() {
+        options = options.redistribution(Redistribution.active(100, ofMillis(100)));
+        String[] ids = IntStream.range(0, 20).mapToObj(i -> "moving" + i).toArray(String[]::new);
+        Pod old = new Pod().start().with(ids);
+        List.of(ids).forEach(id -> old.node.cast(old.accounts.via(id), new Click(4_500)));
+
+        new Pod().start();
+        new Pod().start();
+        simulation.runFor(ofSeconds(40));
+
+        assertThat(simulation.call(old.node, () -> old.accounts.misplaced(TIMEOUT)))
+                .isZero();
     }
 
     @Test

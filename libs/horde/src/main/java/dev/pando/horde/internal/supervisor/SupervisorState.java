@@ -314,10 +314,12 @@ final class SupervisorState {
             case SupervisorProtocol.Move move -> requests.move(move);
             case SupervisorProtocol.Redistribute redistribute ->
                 Self.from(redistribute).reply(rebalancer.redistribute(redistribute.dry()));
-            case SupervisorProtocol.Adopt adopt ->
+            case SupervisorProtocol.Adopt adopt -> {
                 updates.adopt(adopt.with(
                         updates.fromOwner(adopt.former()),
                         adopt.inheritance().map(any -> states.complete(adopt.from(), any))));
+                rebalancer.checkArrival(adopt.former().key());
+            }
             case SupervisorProtocol.Replies replies -> states.receive(replies);
             case SupervisorProtocol.Adopted(Entry now, Token former) -> updates.completeMove(now, former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->

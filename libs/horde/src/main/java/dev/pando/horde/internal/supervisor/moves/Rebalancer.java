@@ -2,6 +2,7 @@ package dev.pando.horde.internal.supervisor.moves;
 
 import dev.pando.core.Self;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.Redistribution;
 import dev.pando.horde.internal.supervisor.placement.Placer;
@@ -29,6 +30,8 @@ public final class Rebalancer {
     private final Placer placer;
     private final Deque<Payload> toLookAt = new ArrayDeque<>();
     private long changes;
+    /// The change of the members after which [#checkArrival] has last asked for a further round.
+    private long recheckedChange;
     private boolean isRetryScheduled;
 
     public Rebalancer(Redistribution redistribution, Moves moves, RecordStore records, Peers peers, Placer placer) {
@@ -85,8 +88,10 @@ public final class Rebalancer {
         if (redistribution instanceof Redistribution.Active(int perSecond, Duration _)) {
             int most = (int) Math.max(1, perSecond * STEP_INTERVAL.toMillis() / 1000);
             for (int begun = 0; begun < most && !toLookAt.isEmpty(); ) {
-                Optional<Entry> next = records.mine(toLookAt.remove()).filter(this::isMisplaced);
-                if (next.isPresent()) {
+                Optional<Entry> next = records.mine(toLookAt.remove());
+                if (next.filter(this::willBeMisplaced).isPresent()) {
+                    retryLater();
+                } else if (next.filter(this::isMisplaced).isPresent()) {
                     begun++;
                     moves.wantUnlessBusy(next.get().key(), Optional.empty(), this::retryLater);
                 }
@@ -97,6 +102,25 @@ public final class Rebalancer {
                         Duration.ofMillis(Math.max(STEP_INTERVAL.toMillis(), most * 1000L / perSecond)),
                         new SupervisorProtocol.Rebalance());
             }
+        }
+    }
+
+    private boolean willBeMisplaced(Entry entry) {
+        return (entry.state() == ChildState.STARTING || entry.state() == ChildState.SUSPENDED)
+                && entry.mayLeave()
+                && placer.isMisplaced(entry);
+    }
+
+    /// Handles a child that was in transit while the members changed. This adds one round for each change, so that
+    /// builds with different placements do not pass a child back and forth.
+    public void checkArrival(Payload key) {
+        if (redistribution instanceof Redistribution.Active
+                && recheckedChange != changes
+                && records.mine(key)
+                        .filter(entry -> entry.arrival().cause() != Arrival.Cause.MOVED && willBeMisplaced(entry))
+                        .isPresent()) {
+            recheckedChange = changes;
+            retryLater();
         }
     }
 
