@@ -35,7 +35,7 @@ final class Departure {
     final LinkedWork linkedWork;
 
     private final LocalProcess self;
-    private final List<Request> held = new ArrayList<>(0);
+    private final List<Object> held = new ArrayList<>(0);
     private Stage stage = new Serving();
 
     private sealed interface Stage {}
@@ -91,7 +91,7 @@ final class Departure {
         if (!self.hasOpen()) {
             return List.of();
         }
-        Set<Request> unhandled = new HashSet<>(held);
+        Set<Object> unhandled = new HashSet<>(held);
         return self.relations().open().stream()
                 .filter(request -> !unhandled.contains(request))
                 .toList();
@@ -131,12 +131,15 @@ final class Departure {
         Request.Repeatable repeatable = request.repeatable();
         boolean reachesSuccessor = repeatable != null || self.behaviour instanceof Handoff;
         if (nanos <= 0
-                || now - waiting.admitsUntilNanos < 0
+                || (now - waiting.admitsUntilNanos < 0 && !isPastReplies(waiting.order))
                 || !reachesSuccessor
                 || !waiting.owedTypes.contains(request.message().getClass())) {
             return false;
         }
-        nanos = Math.min(nanos, repeatable == null ? HOLD_NANOS : (repeatable.untilNanos() - now) / CALLER_SHARES);
+        // Past the wait for replies, the state matters more than a caller with a short timeout.
+        if (!isPastReplies(waiting.order)) {
+            nanos = Math.min(nanos, repeatable == null ? HOLD_NANOS : (repeatable.untilNanos() - now) / CALLER_SHARES);
+        }
         if (waiting.timer == null || now + nanos - waiting.timerNanos < 0) {
             cancelTimer();
             waiting.timerNanos = now + nanos;
@@ -181,7 +184,7 @@ final class Departure {
     }
 
     /// Removes the calls whose hold has ended. A [Suspension] takes those of a server with [Handoff].
-    List<Request> takeReleased() {
+    List<Object> takeReleased() {
         boolean isHolding = switch (stage) {
             case Serving _ -> false;
             case Waiting waiting -> waiting.timer != null;
@@ -190,7 +193,7 @@ final class Departure {
         if (isHolding || held.isEmpty()) {
             return List.of();
         }
-        List<Request> released = List.copyOf(held);
+        List<Object> released = List.copyOf(held);
         held.clear();
         return released;
     }
@@ -208,6 +211,11 @@ final class Departure {
         cancelTimer();
         stage = isClosed() ? stage : new Closed(order, relays);
         return new PackedState(rest.state(), kept, rest.subscriber(), rest.broadcasts(), relays);
+    }
+
+    /// Keeps the next round of a loop, in case the move is cancelled.
+    void postpone(Object round) {
+        held.add(round);
     }
 
     boolean isClosed() {

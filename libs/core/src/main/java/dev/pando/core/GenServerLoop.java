@@ -166,6 +166,11 @@ final class GenServerLoop<M, S> implements Loop {
             case StopRequest(ExitReason reason) -> stopping(reason, before);
             case HandOver.Order order -> handOver(order, before);
             case Passivation.Order order -> passivate(order, before);
+            case TimerMessage _
+            when transfer == null && departure != null && departure.isClosed() -> {
+                departure().postpone(item);
+                yield null;
+            }
             case TimerMessage(Object message) -> step(message, before);
             case ProcessAccess.Broadcast broadcast -> step(broadcast.message(), before);
             case DurableState.Due _

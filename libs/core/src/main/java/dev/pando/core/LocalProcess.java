@@ -612,6 +612,19 @@ final class LocalProcess extends ProcessExecution {
         return ProcessTimer.every(this, interval, fromTimer(message));
     }
 
+    /// Whether a worker without [Handoff] continues a loop: it sends itself the type of message that it is handling.
+    boolean isNextRound(Dest to, Object message) {
+        return shedsLoad
+                && loop instanceof GenServerLoop
+                && !(behaviour instanceof Handoff)
+                && current == null
+                && !(message instanceof Call)
+                && pid.equals(to)
+                && lastMessage()
+                        .filter(last -> last.getClass().isInstance(message))
+                        .isPresent();
+    }
+
     private Object fromTimer(Object message) {
         requireNonNull(message, "message");
         warnOfTimer();

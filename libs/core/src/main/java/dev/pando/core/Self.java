@@ -70,14 +70,18 @@ public final class Self {
     public static void send(Dest to, Object message) {
         LocalProcess self = process();
         boolean isOwnNotice = self.behaviour instanceof Handoff && message instanceof Notice && self.pid.equals(to);
-        self.node.send(to, isOwnNotice ? new TimerMessage(message) : message);
+        self.node.send(to, isOwnNotice || self.isNextRound(to, message) ? new TimerMessage(message) : message);
         self.sent();
     }
 
     /// As [Node#cast].
     public static void cast(Dest to, Cast message) {
         LocalProcess self = process();
-        self.node.cast(to, message);
+        if (self.isNextRound(to, message)) {
+            self.node.send(to, new TimerMessage(message));
+        } else {
+            self.node.cast(to, message);
+        }
         self.sent();
     }
 

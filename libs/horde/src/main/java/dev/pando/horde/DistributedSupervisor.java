@@ -424,9 +424,10 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     /// Moves a worker to another node. It keeps its state if its behaviour is a [dev.pando.core.Handoff]. Otherwise
-    /// it is stopped between two messages, and started with `init`. A handler that takes 90% of the timeout is
-    /// interrupted. The worker stays on that node until a failover, a drain or a redistribution moves it. If the
-    /// node has just connected, this waits for its supervisor, for at most half of the timeout.
+    /// it is stopped between two messages, and started with `init`. A handler is interrupted after 90% of the
+    /// timeout, but not before the spec's `shutdown` time. The worker stays on that node until a failover, a drain
+    /// or a redistribution moves it. If the node has just connected, this waits for its supervisor, for at most
+    /// half of the timeout.
     ///
     /// @return `false` if there is no such worker, or if the node does not accept it in time. The worker then stays
     ///     where it was.

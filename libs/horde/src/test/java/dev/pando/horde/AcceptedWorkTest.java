@@ -67,6 +67,8 @@ final class AcceptedWorkTest {
 
     record Click(int millis) implements Message, Cast {}
 
+    record Refresh() implements Message, Cast {}
+
     record Spin() implements Message, Cast {}
 
     record TrapExits() implements Message, Call<Integer> {}
@@ -113,6 +115,10 @@ final class AcceptedWorkTest {
                 case Click(int millis) -> {
                     Self.sleep(ofMillis(millis));
                     Effects.add("click");
+                }
+                case Refresh refresh -> {
+                    Self.sleep(ofSeconds(3));
+                    Self.cast(Self.pid(), refresh);
                 }
                 case Spin spin -> {
                     Self.sleep(ofMillis(100));
@@ -376,6 +382,26 @@ final class AcceptedWorkTest {
         simulation.runFor(ofSeconds(5));
 
         assertThat(effects).containsExactly("click", "terminate");
+    }
+
+    @Test
+    void aLoopOfOwnMessagesBeginsNoFurtherRound() {
+        Pod old = new Pod().start().with("plain");
+        new Pod().start();
+        old.cast("plain", new Refresh());
+
+        assertThat(old.shutDown()).isBetween(ofSeconds(2), ofSeconds(4));
+    }
+
+    @Test
+    void aLaterTerminateThatHangsLeavesWorkersTimeToMove() {
+        Pod old = new Pod().start(CounterNode.atStop(() -> Self.sleep(TIMEOUT)).shutdown(TIMEOUT));
+        old.call("plain", new TrapExits());
+        new Pod().start();
+
+        old.shutDown();
+
+        assertThat(effects).containsExactly("init", "terminate", "init");
     }
 
     @Test

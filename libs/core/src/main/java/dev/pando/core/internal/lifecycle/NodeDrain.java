@@ -1,5 +1,6 @@
 package dev.pando.core.internal.lifecycle;
 
+import dev.pando.core.Down;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.ProcessBody;
@@ -66,7 +67,13 @@ public final class NodeDrain {
     ///
     /// @param lastCleanup the last of them that stops before the part, and may need the memory of its processes
     /// @param precedesCleanup whether one of them stops after the part, and needs its fifth of the deadline
-    private record Turn(Optional<Pid> lastCleanup, boolean precedesCleanup, long shareEndNanos, long endNanos) {}
+    private record Turn(Optional<Pid> lastCleanup, boolean precedesCleanup, long shareEndNanos, long endNanos) {
+
+        /// A cleanup that hangs must leave the part time to move its processes.
+        long keepsUntilNanos() {
+            return shareEndNanos + (endNanos - shareEndNanos) / 2;
+        }
+    }
 
     private final Node node;
     private final Backlogs backlogs;
@@ -175,7 +182,9 @@ public final class NodeDrain {
     /// Whether a part should keep the processes that would lose their memory for now.
     public boolean keepsMemory(Part part) {
         Turn turn = turns.get(part);
-        return turn != null && turn.lastCleanup().filter(node::isAlive).isPresent();
+        return turn != null
+                && now() - turn.keepsUntilNanos() < 0
+                && turn.lastCleanup().filter(node::isAlive).isPresent();
     }
 
     /// Drains the parts that have kept their processes for one that has just stopped. Those may still need the
@@ -278,10 +287,24 @@ public final class NodeDrain {
         for (Part part : drained) {
             if (part.needsDrain(isJvmEnding)) {
                 bodies.add(() -> part.drain(limit, isJvmEnding));
+                if (keepsMemory(part)) {
+                    ProcessAccess.get().runAll(node, List.of(() -> drainIfCleanupHangs(part)), Duration.ZERO);
+                }
             }
         }
         if (!bodies.isEmpty()) {
             ProcessAccess.get().runAll(node, bodies, limit);
+        }
+    }
+
+    private void drainIfCleanupHangs(Part part) {
+        Turn turn = turns.get(part);
+        if (turn != null) {
+            var _ = Self.monitor(turn.lastCleanup().orElseThrow());
+            if (Self.receive(Down.class, Duration.ofNanos(Math.max(0, turn.keepsUntilNanos() - now())))
+                    .isEmpty()) {
+                timeAtTurn(part).ifPresent(time -> part.drain(time, false));
+            }
         }
     }
 
