@@ -405,6 +405,19 @@ final class AcceptedWorkTest {
     }
 
     @Test
+    void aWorkerWithoutHandoffWaitsForANodeThatIsStarting() {
+        Pod old = new Pod().start().with("plain");
+        Pod next = new Pod();
+        ChildSpec slow = CounterNode.atStart(() -> Self.sleep(ofSeconds(4)));
+        next.node.spawn(() -> next.node.start(Supervisor.of(Strategy.REST_FOR_ONE, next.cluster, slow, next.accounts)));
+        simulation.runFor(ofSeconds(1));
+
+        old.shutDown();
+
+        assertThat(next.accounts.lookup("plain")).isPresent();
+    }
+
+    @Test
     void theLastNodeFinishesARunningHandler() {
         Pod alone = new Pod().start().with("plain");
         alone.cast("plain", new Click(2_000));

@@ -228,7 +228,7 @@ final class GracefulShutdown {
     private boolean awaitsStartingNode(List<Entry> left) {
         return !drains.isEmpty()
                 && !(hasNodeDrained && drains.getLast().isFinal())
-                && left.stream().anyMatch(Entry::isHandoff)
+                && left.stream().anyMatch(moves::isDrained)
                 && starting.awaitAny();
     }
 
