@@ -16,6 +16,8 @@ public sealed interface LocalState {
 
     record Running(Pid pid) implements LocalState {}
 
+    /// It is on its way to another node.
+    ///
     /// @param pid the process, if it accepts messages during the move
     record Moving(Optional<Pid> pid) implements LocalState {}
 

@@ -71,6 +71,8 @@ public record Loss(String cause, boolean isUnmerged, Optional<Claim> unreachable
 
     // ---- one of two copies, on the loser's node
 
+    /// The losing copy has ended without exporting its state.
+    ///
     /// @param conflict the reason with which the copy ends
     public static Loss copyNotExported(ExitReason reason, ExitReason conflict) {
         String winner = conflict instanceof ExitReason.NameConflict lost
