@@ -20,7 +20,7 @@ class FailoverUnderChurnTest {
     private static final Placement VOTERS_ONLY = Baskets.inOrder("n3", "n2", "n1");
     private static final Placement NEWEST = (_, candidates) -> candidates.stream()
             .map(Candidate::node)
-            .max(Comparator.comparing(node -> Integer.parseInt(node.name().substring(1))));
+            .max(Comparator.comparingInt(node -> Integer.parseInt(node.name().substring(1))));
 
     @ParameterizedTest
     @CsvSource({"8, 5, false", "2, 5, false", "2, 5, true"})

@@ -165,17 +165,15 @@ public final class SuspendedStates {
         if (!mine.isHandoff() || mine.serves() || mine.state() == ChildState.STOPPING) {
             return;
         }
+        Exported state =
+                children.inheritance(mine.key()).flatMap(PackedState::stateIn).orElse(null);
         boolean isSuspended = mine.state() == ChildState.SUSPENDED;
         if (isSuspended && winner.claim().takeOvers() > mine.claim().takeOvers()) {
             // The node that has taken it over has counted the loss, unless it runs release 0.6 or earlier.
             if (!node.understands(winner.claim().owner(), Feature.COMPLETE_MOVES)) {
                 lostStates.count(mine.id(), Loss.takenOverWithoutQuorum(node));
             }
-        } else if (children.inheritance(mine.key())
-                                .flatMap(PackedState::stateIn)
-                                .orElse(null)
-                        instanceof Exported state
-                && (!isSuspended || winner.claim().isSiblingOf(mine.claim()))) {
+        } else if (state != null && (!isSuspended || winner.claim().isSiblingOf(mine.claim()))) {
             merges.hold(mine, id.orElseGet(node::newRef), state, List.of());
         } else if (isSuspended && (id.isPresent() || children.hasInheritedState(mine.key()))) {
             lostStates.count(mine.id(), Loss.replacedWithoutQuorum(node));
