@@ -3,6 +3,7 @@ package dev.pando.proof.judge;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.proof.judge.check.Rule;
+import dev.pando.proof.judge.plan.Action;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import dev.pando.proof.judge.plan.Words;
@@ -25,6 +26,10 @@ public record Finding(Rule rule, boolean isRegression, Plan plan) {
     /// The options that only make a fault likely to show.
     private static final Set<Option> TRAFFIC = EnumSet.of(
             Option.NODES, Option.WORKERS, Option.TRICKLE, Option.BURSTS, Option.LOAD, Option.LATENCY, Option.MARGIN);
+
+    /// The actions that no other one can stand in for, as a drain can for a stop.
+    private static final Set<Action.Verb> DISTINCTIVE =
+            EnumSet.of(Action.Verb.CONNECTED, Action.Verb.START_BROKEN, Action.Verb.CRASH_CHILD, Action.Verb.OUTAGE);
 
     /// The faults of today's build that nobody has fixed yet, from `known-faults.txt`.
     public static List<Finding> known() {
@@ -52,6 +57,7 @@ public record Finding(Rule rule, boolean isRegression, Plan plan) {
     public boolean explains(Finding other) {
         return rule == other.rule
                 && isRegression == other.isRegression
+                && DISTINCTIVE.stream().filter(plan::has).allMatch(other.plan::has)
                 && (plan.equals(plan.withoutFaults()) || !other.plan.equals(other.plan.withoutFaults()))
                 && plan.options().keySet().stream()
                         .allMatch(
