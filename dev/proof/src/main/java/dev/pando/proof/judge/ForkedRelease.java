@@ -69,10 +69,12 @@ final class ForkedRelease implements Release {
     public synchronized Outcome play(Plan plan) {
         plans.println(plan);
         try {
-            String answer = jvm.inputReader(StandardCharsets.UTF_8).readLine();
-            if (answer == null) {
-                throw new IOException("its JVM has exited");
-            }
+            // The JVM and Logback print their own warnings to the same stream.
+            String answer = jvm.inputReader(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("{"))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("its JVM has exited"));
             return JSON.readValue(answer, Outcome.class);
         } catch (IOException e) {
             throw new UncheckedIOException(

@@ -147,7 +147,7 @@ final class Circumstances {
     }
 
     /// The time from a signal until a sound node is ready that outlasts the shutdown.
-    double waitForSuccessor(Span stop) {
+    private double waitForSuccessor(Span stop) {
         return reached(Phase.READY)
                 .filter(ready -> history.timeOf(ready.instance(), Phase.CONNECTED) <= stop.from())
                 .filter(ready -> Stream.of(Phase.SIGNALLED, Phase.EXITED, Phase.BROKEN)
@@ -242,6 +242,11 @@ final class Circumstances {
                 .filter(stop -> !stop.isOfCluster()
                         && stop.signal().node().equals(fault.victim().node()))
                 .anyMatch(stop -> stop.span().overlaps(fault.withRecovery()));
+    }
+
+    /// Whether no other node was ready when a fault began.
+    boolean wasAlone(Fault fault) {
+        return waitForSuccessor(new Span(fault.span().from(), fault.span().from())) > 0;
     }
 
     /// Whether a shutdown has run out of time while no other node was ready.

@@ -128,8 +128,6 @@ final class CopyChecks {
     }
 
     private boolean hadOnlyRecord(Fault fault) {
-        double begun = fault.span().from();
-        return (!life.isOlderThan(fault) && circumstances.hasExitedInIsolation(fault))
-                || circumstances.waitForSuccessor(new Span(begun, begun)) > 0;
+        return (!life.isOlderThan(fault) && circumstances.hasExitedInIsolation(fault)) || circumstances.wasAlone(fault);
     }
 }

@@ -85,8 +85,9 @@ final class WriteChecks {
     /// Whether the worker has lost a state of which a surviving node must know.
     boolean hasCountableLoss() {
         boolean onlyVictimKnows = circumstances.faults.stream()
-                .anyMatch(fault ->
-                        fault.isCrash() ? !life.isOlderThan(fault) : circumstances.hasExitedInIsolation(fault));
+                .anyMatch(fault -> fault.isCrash()
+                        ? !life.isOlderThan(fault) || circumstances.wasAlone(fault)
+                        : circumstances.hasExitedInIsolation(fault));
         return plan.hasHandoff()
                 && !plan.has(Option.PASSIVATES)
                 && !onlyVictimKnows

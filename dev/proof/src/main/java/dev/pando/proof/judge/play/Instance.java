@@ -195,6 +195,10 @@ final class Instance {
     }
 
     private void shutDown() {
+        // The threads of a crashed machine go on when the simulation closes.
+        if (has(Phase.EXITED)) {
+            return;
+        }
         if (plan.isApplication()) {
             Application.stop(node);
             return;
