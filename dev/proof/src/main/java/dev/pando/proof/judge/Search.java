@@ -21,6 +21,8 @@ public final class Search {
     /// A smaller plan schedules differently too, so it gets further seeds.
     private static final int SHRINKING_SEEDS = 3;
 
+    /// A new finding.
+    ///
     /// @param drawn the seed of the plan before it was shrunk
     public record Report(long drawn, Finding finding, String evidence) {}
 

@@ -20,8 +20,10 @@ final class SearchTest {
     private static final Plan PLAN =
             Plan.parse("named merges handler=800 casts | start n4; ready; stop n1; wait 5; pause n2 9000");
     private static final String SHRUNK = "lost-write: seed=1 nodes=3 workers=6 named | stop n1";
-    private static final Predicate<Plan> TRIGGER =
-            plan -> plan.has(Option.NAMED) && plan.toString().contains("stop n1");
+
+    private static boolean hasTrigger(Plan plan) {
+        return plan.has(Option.NAMED) && plan.toString().contains("stop n1");
+    }
 
     private static Release losing(Predicate<Plan> trigger, Optional<Excuse> excuse) {
         return plan ->
@@ -39,12 +41,13 @@ final class SearchTest {
 
     @Test
     void aViolationIsShrunkToItsCauseAndReportedOnce() {
-        assertThat(examine(losing(TRIGGER, Optional.empty()), Optional.empty())).containsExactly(SHRUNK);
+        assertThat(examine(losing(SearchTest::hasTrigger, Optional.empty()), Optional.empty()))
+                .containsExactly(SHRUNK);
     }
 
     @Test
     void aKnownFaultHidesOnlyPlansThatHaveItsOptions() {
-        Release subject = losing(TRIGGER, Optional.empty());
+        Release subject = losing(SearchTest::hasTrigger, Optional.empty());
 
         assertThat(examine(subject, Optional.empty(), SHRUNK)).isEmpty();
         assertThat(examine(subject, Optional.empty(), "lost-write: session | stop n1", "lost-cast: named"))
@@ -53,7 +56,8 @@ final class SearchTest {
 
     @Test
     void aKnownFaultHidesNoRegression() {
-        assertThat(examine(losing(TRIGGER, Optional.empty()), Optional.of(_ -> Outcome.HARMLESS), SHRUNK))
+        assertThat(examine(
+                        losing(SearchTest::hasTrigger, Optional.empty()), Optional.of(_ -> Outcome.HARMLESS), SHRUNK))
                 .containsExactly("worse " + SHRUNK);
     }
 
@@ -67,7 +71,7 @@ final class SearchTest {
 
     @Test
     void aMuchSlowerShutdownIsARegression() {
-        Release subject = plan -> new Outcome(List.of(), TRIGGER.test(plan) ? 5_000 : 900);
+        Release subject = plan -> new Outcome(List.of(), hasTrigger(plan) ? 5_000 : 900);
 
         assertThat(examine(subject, Optional.of(_ -> new Outcome(List.of(), 100))))
                 .containsExactly("worse slow-stop: seed=1 nodes=3 workers=6 named | stop n1");

@@ -46,7 +46,7 @@ final class LimitCrossings {
         this.random = nodes.simulation().random("limits");
     }
 
-    /// @return how many probes have rightly lost their states
+    /// Returns how many probes have rightly lost their states.
     long run(Duration drain) {
         nodes.run(leaving.node(), () -> {
             burst();

@@ -15,6 +15,7 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.Placement;
 import dev.pando.testkit.Simulation;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
@@ -34,7 +35,8 @@ final class SimulatedHealthTest {
 
     @Test
     void aLoneNodeGetsReadyWithoutDiallingItsListedHosts() throws IOException {
-        try (var listener = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+        try (var listener =
+                ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))) {
             listener.configureBlocking(false);
             Cluster cluster = simulation.cluster(node);
             var hosts = StaticHosts.of("127.0.0.1:" + listener.socket().getLocalPort());

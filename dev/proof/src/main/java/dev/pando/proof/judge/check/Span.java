@@ -12,8 +12,8 @@ record Span(double from, double to) {
         return new Span(event.millis(), event.millis());
     }
 
-    static Span between(Event first, Event last) {
-        return new Span(first.millis(), last.millis());
+    static Span between(Event earlier, Event later) {
+        return new Span(earlier.millis(), later.millis());
     }
 
     double length() {

@@ -17,6 +17,8 @@ public sealed interface Event {
         return at().instance();
     }
 
+    /// The time and place of an event.
+    ///
     /// @param instance one start of a node: `n2.5` is the node `n2`, and the fifth start in the cluster
     record At(double millis, String instance) {
 

@@ -39,6 +39,8 @@ sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
 
     record NextStep() implements Message, Cast {}
 
+    /// The writes, and the open long polls.
+    ///
     /// @param origin the process whose `init` has made this state
     record State(String origin, List<Long> writes, List<From<Boolean>> polls, String ballast) {
 

@@ -59,7 +59,7 @@ final class ForgedHistoriesTest {
     private static final Event SIGNAL = new Reached(on(1, 60_000), Phase.SIGNALLED);
     private static final Event EXIT = new Reached(on(1, 61_000), Phase.EXITED);
 
-    private record Forgery(Rule rule, String options, List<Event> events) {
+    record Forgery(Rule rule, String options, List<Event> events) {
 
         Forgery(Rule rule, String options, Event... events) {
             this(rule, options, List.of(events));
