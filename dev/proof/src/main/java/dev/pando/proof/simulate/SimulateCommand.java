@@ -264,12 +264,12 @@ public final class SimulateCommand implements Subcommand, Callable<Integer> {
         } else {
             out.printf(
                     Locale.ROOT,
-                    "%s: %,d runs of %d nodes with %d faults in %.1f s: %.0f runs per minute, %,.0f s of virtual time"
-                            + " per second%n",
+                    "%s: %,d runs of %s in %.1f s: %.0f runs per minute, %,.0f s of virtual time" + " per second%n",
                     String.join(", ", report.suites()),
                     report.runs(),
-                    report.nodes(),
-                    report.faults(),
+                    suites().equals(List.of(SimulationSuite.WORKERS))
+                            ? "generated applications"
+                            : report.nodes() + " nodes with " + report.faults() + " faults",
                     report.seconds(),
                     report.seedsPerSecond() * 60,
                     report.virtualPerReal());
