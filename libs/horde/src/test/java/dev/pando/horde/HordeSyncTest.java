@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pando.cluster.ClusterConfig;
+import dev.pando.cluster.internal.ClusterAccess;
 import dev.pando.core.Cast;
 import dev.pando.core.ExitException;
 import dev.pando.core.ExitReason;
@@ -30,6 +31,9 @@ import org.slf4j.event.Level;
 /// How nodes come to know the same names, and what they go through meanwhile.
 @Tag("slow")
 class HordeSyncTest extends HerdFixture {
+
+    /// With the default of 16 MiB, a busy machine serializes one batch for longer than a call waits.
+    private static final int MESSAGE_BYTES_MAX = 64 << 10;
 
     /// A type that no node has registered.
     record Secret(String text) {}
@@ -280,6 +284,10 @@ class HordeSyncTest extends HerdFixture {
         assertThat(topics.count()).isZero();
     }
 
+    private static void limitMessages(Herd herd) {
+        herd.clusters.forEach(cluster -> ClusterAccess.limitMessages(cluster, MESSAGE_BYTES_MAX));
+    }
+
     private static void assertRefused(ThrowingCallable call) {
         assertThatThrownBy(call).isInstanceOf(WireException.class);
     }
@@ -320,7 +328,8 @@ class HordeSyncTest extends HerdFixture {
             List<HordeRegistry> registries = Names.on(herd);
             Holder holder = new Holder(herd.node(0));
             register(registries.get(0), "before", holder, 5);
-            String huge = "x".repeat(ClusterConfig.MESSAGE_BYTES_MAX);
+            limitMessages(herd);
+            String huge = "x".repeat(MESSAGE_BYTES_MAX);
             merge(registries.get(0), "huge", holder, huge);
             register(registries.get(0), "after", holder, 5);
 
@@ -340,8 +349,9 @@ class HordeSyncTest extends HerdFixture {
         herd.cut(List.of(0), List.of(1));
         Names.awaitApart(herd);
         Holder holder = new Holder(herd.node(0));
+        limitMessages(herd);
         // Each with a value of which not four fit.
-        String large = "x".repeat(ClusterConfig.MESSAGE_BYTES_MAX * 2 / 7);
+        String large = "x".repeat(MESSAGE_BYTES_MAX * 2 / 7);
         for (int i = 0; i < 7; i++) {
             registries.get(0).register("n" + i, holder.pid, large);
         }
