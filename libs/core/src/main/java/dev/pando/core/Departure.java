@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// **Approach.** The server holds back only the types of call to which it owes a reply, and only while that can free
 /// it: in the first and the last second of its wait for replies, and then if its linked work has proven to end. Any
-/// other message passes.
+/// other message passes. The server keeps the order that it has refused, and follows it as soon as it is free.
 ///
 /// **Invariant.** A held call has had no effect, so the successor may handle it.
 final class Departure {
@@ -36,7 +37,12 @@ final class Departure {
 
     private final LocalProcess self;
     private final List<Object> held = new ArrayList<>(0);
-    private Stage stage = new Serving();
+    private final AtomicBoolean isRecheckQueued = new AtomicBoolean();
+    private volatile Stage stage = new Serving();
+    private volatile @Nullable InitialWork initialWork;
+
+    /// The callbacks that `init` has asked for, by continuations or by messages to the server itself.
+    private record InitialWork(int mailboxEnd, long callbackBegunNanos) {}
 
     private sealed interface Stage {}
 
@@ -47,6 +53,7 @@ final class Departure {
         final long sinceNanos;
         final Set<Class<?>> owedTypes = new HashSet<>();
         Suspend order;
+        long orderedNanos;
         /// No call is held until then.
         long admitsUntilNanos;
         Self.@Nullable Timer timer;
@@ -67,8 +74,52 @@ final class Departure {
         this.linkedWork = new LinkedWork(self);
     }
 
+    // ---- the work of `init`
+
+    void beginInitialWork() {
+        initialWork = new InitialWork(self.mailbox.takenCount() + self.mailbox.length(), now());
+    }
+
+    /// How long the current callback has run, if the server has not accepted any message yet. Any thread may call this.
+    Optional<Duration> initialCallbackTime() {
+        return Optional.ofNullable(initialWork).map(work -> Duration.ofNanos(now() - work.callbackBegunNanos()));
+    }
+
+    // ---- the wait
+
+    void afterHandling(Object item) {
+        InitialWork work = initialWork;
+        if (work != null) {
+            boolean goesOn = self.hasContinuation() || self.mailbox.takenCount() - work.mailboxEnd() < 0;
+            initialWork = goesOn ? new InitialWork(work.mailboxEnd(), now()) : null;
+        }
+        if (!(item instanceof HandOver.Order.Recheck)) {
+            queueRecheck();
+        }
+    }
+
+    /// Notes that a waiting server may have become free. Any thread may call this.
+    void queueRecheck() {
+        if (stage instanceof Waiting && !isRecheckQueued.getAndSet(true)) {
+            self.deliver(new HandOver.Order.Recheck());
+        }
+    }
+
+    /// Returns the refused order if the server has become free for it. The deadlines of a drain pass together, so
+    /// they count only with a new order, which the supervisor paces.
+    Optional<Suspend> recheck(@Nullable Answers answers) {
+        isRecheckQueued.set(false);
+        return stage instanceof Waiting waiting && !mustWait(waiting.order, answers, waiting.orderedNanos)
+                ? Optional.of(waiting.order)
+                : Optional.empty();
+    }
+
     /// Whether the server must refuse an order for now. It then begins to hold calls back.
     boolean mustWait(Suspend order, @Nullable Answers answers) {
+        return mustWait(order, answers, now());
+    }
+
+    private boolean mustWait(Suspend order, @Nullable Answers answers, long orderedNanos) {
         List<Request> open = openCalls();
         boolean owesReplies = !open.isEmpty() || (answers != null && answers.areOwed());
         Export when = order.when().orElse(null);
@@ -76,11 +127,12 @@ final class Departure {
             return owesReplies;
         }
         boolean isWorking = linkedWork.isRunning(answers);
-        boolean waits = (owesReplies && !isPastReplies(order))
-                || (now() - when.workUntilNanos() < 0 && (isWorking || wouldLoseMessages(order)));
+        boolean waits = (owesReplies && orderedNanos - when.repliesUntilNanos() < 0)
+                || (orderedNanos - when.workUntilNanos() < 0 && (isWorking || wouldLoseMessages(order)));
         if (waits && !isClosed()) {
             Waiting waiting = stage instanceof Waiting known ? known : new Waiting(order, now());
             waiting.order = order;
+            waiting.orderedNanos = orderedNanos;
             open.forEach(request -> waiting.owedTypes.add(request.message().getClass()));
             stage = waiting;
         }
@@ -236,6 +288,7 @@ final class Departure {
 
     /// Serves all calls again, if this is the move for which the server has stopped.
     void cancel(Ref move) {
+        linkedWork.forgetWait();
         urgent.updateAndGet(order -> order != null && order.id().equals(move) ? null : order);
         if (stage instanceof Waiting waiting && waiting.order.id().equals(move)) {
             cancelTimer();

@@ -67,6 +67,9 @@ final class GenServerLoop<M, S> implements Loop {
             Object inherited = self.isWorker() ? self.mailbox.poll(PackedState::hasOnlyReplies) : null;
             state = server.init();
             inheritAnswers(inherited);
+            if ((self.hasContinuation() || self.mailbox.length() > 0) && self.isWorker()) {
+                departure().beginInitialWork();
+            }
         }
         self.ready();
     }
@@ -110,7 +113,7 @@ final class GenServerLoop<M, S> implements Loop {
     public void handle(Object item) throws Exception {
         if (transfer == null) {
             dispatch(item);
-            advanceDeparture();
+            advanceDeparture(item);
             return;
         }
         List<?> admitted = transfer.broadcasts.admit(item);
@@ -124,7 +127,7 @@ final class GenServerLoop<M, S> implements Loop {
                 dispatch(TimerMessage.unwrap(next));
             }
             dispatch(item);
-            advanceDeparture();
+            advanceDeparture(item);
         }
     }
 
@@ -508,6 +511,11 @@ final class GenServerLoop<M, S> implements Loop {
         return made;
     }
 
+    /// Any thread may call this.
+    Optional<Departure> knownDeparture() {
+        return Optional.ofNullable(departure);
+    }
+
     void linked(Pid other, Request request) {
         // Only workers shed load. A shard links a process for each turn, and waits for those itself.
         if (transfer != null || self.shedsLoad) {
@@ -521,12 +529,13 @@ final class GenServerLoop<M, S> implements Loop {
     }
 
     /// Runs between two messages.
-    private void advanceDeparture() throws Exception {
+    private void advanceDeparture(Object handled) throws Exception {
         Departure leaving = departure;
         if (leaving == null) {
             return;
         }
         suspendIfUrgent(leaving);
+        leaving.afterHandling(handled);
         dispatchAll(leaving.takeReleased());
         if (transfer == null && self.hasContinuation() && leaving.isOverdue()) {
             Object retire = self.mailbox.poll(HandOver.Order.Retire.class::isInstance);
@@ -562,6 +571,7 @@ final class GenServerLoop<M, S> implements Loop {
             case HandOver.Order.Merge(Exported other) ->
                 state = transfer == null ? current : transfer.merge(current, other, answers());
             case HandOver.Order.EndHold _ -> departure().endHold(answers).ifPresent(free -> suspend(free, current));
+            case HandOver.Order.Recheck _ -> departure().recheck(answers).ifPresent(free -> suspend(free, current));
             case HandOver.Order.Resume(Ref id) -> departure().cancel(id);
             case HandOver.Order.Release _ -> {}
             case HandOver.Order.Retire(ExitReason reason)
@@ -600,7 +610,11 @@ final class GenServerLoop<M, S> implements Loop {
             return new HandOver.Outcome.Refused(new ExitReason.Overloaded(self + " has unfinished work", 0));
         }
         if (transfer != null) {
-            return transfer.export(order, current, answers, leaving);
+            HandOver.Outcome outcome = transfer.export(order, current, answers, leaving);
+            if (outcome instanceof HandOver.Outcome.Refused) {
+                leaving.cancel(order.id());
+            }
+            return outcome;
         }
         // The successor of a durable server reads the replies from its store.
         PackedState replies = leaving.close(order, PackedState.EMPTY, durable == null ? answers : null, current);

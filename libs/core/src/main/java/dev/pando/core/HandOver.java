@@ -37,6 +37,9 @@ public final class HandOver {
         /// Timer: a call has been held back for long enough, see [Departure].
         record EndHold() implements Order {}
 
+        /// The server may have become free, see [Departure].
+        record Recheck() implements Order {}
+
         /// Ends a server without [Handoff].
         record Retire(ExitReason reason) implements Order {}
 

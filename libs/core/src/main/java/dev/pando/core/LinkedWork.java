@@ -12,8 +12,8 @@ final class LinkedWork {
         final Pid process;
         final Request request;
         final long linkedNanos;
-        /// How long it had run when [#isRunning] last found it running.
-        long ageNanos;
+        /// Whether a move waits for it, and so notices its end at once.
+        boolean isAwaited;
         /// The mailbox's end once the process had exited. Its result, if it has sent one, comes before that.
         @Nullable
         Integer mailboxEnd;
@@ -45,14 +45,18 @@ final class LinkedWork {
     boolean isRunning(@Nullable Answers answers) {
         jobs.removeIf(job -> {
             boolean isOver = isOver(job, answers);
-            if (isOver) {
-                longestFinishedNanos = Math.max(longestFinishedNanos, job.ageNanos);
-            } else {
-                job.ageNanos = self.node.host().clock().nanos() - job.linkedNanos;
+            if (isOver && job.isAwaited) {
+                longestFinishedNanos =
+                        Math.max(longestFinishedNanos, self.node.host().clock().nanos() - job.linkedNanos);
             }
+            job.isAwaited = true;
             return isOver;
         });
         return !jobs.isEmpty();
+    }
+
+    void forgetWait() {
+        jobs.forEach(job -> job.isAwaited = false);
     }
 
     /// Whether work that a move has waited for took longer than this.

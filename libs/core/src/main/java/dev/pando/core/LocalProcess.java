@@ -200,6 +200,10 @@ final class LocalProcess extends ProcessExecution {
         loop = begun;
     }
 
+    Optional<Departure> departure() {
+        return loop instanceof GenServerLoop<?, ?> server ? server.knownDeparture() : Optional.empty();
+    }
+
     @Nullable
     Request current() {
         return current;
@@ -389,6 +393,7 @@ final class LocalProcess extends ProcessExecution {
             linkedToParent = false;
             return linked;
         }
+        departure().ifPresent(Departure::queueRecheck);
         return relations != null && relations.removeLink(other);
     }
 
@@ -516,6 +521,7 @@ final class LocalProcess extends ProcessExecution {
     synchronized void removeOpen(Request request) {
         if (ended == null && relations != null) {
             relations.removeOpen(request);
+            departure().ifPresent(Departure::queueRecheck);
         }
     }
 

@@ -104,7 +104,17 @@ final class ProcessInternals extends ProcessAccess {
     @Override
     public boolean wouldInterrupt(Node node, Pid server) {
         LocalProcess process = node.here(server);
-        return process != null && !process.trapsExits() && !process.isIdle();
+        return process != null
+                && !process.trapsExits()
+                && !process.isIdle()
+                && initialCallbackTime(node, server).isEmpty();
+    }
+
+    @Override
+    public Optional<Duration> initialCallbackTime(Node node, Pid worker) {
+        return Optional.ofNullable(node.here(worker))
+                .flatMap(LocalProcess::departure)
+                .flatMap(Departure::initialCallbackTime);
     }
 
     @Override

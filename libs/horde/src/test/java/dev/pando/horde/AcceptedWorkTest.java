@@ -156,6 +156,15 @@ final class AcceptedWorkTest {
 
     record Plain() implements Account {}
 
+    /// Begins its work by itself.
+    record Eager(boolean blocks) implements Account {
+        @Override
+        public Memory init() {
+            Self.continueWith(blocks ? new Click(Integer.MAX_VALUE) : new Spin());
+            return new Memory();
+        }
+    }
+
     record Moving() implements Account, Handoff<Memory, Integer> {
         @Override
         public Integer export(Memory memory) {
@@ -187,7 +196,7 @@ final class AcceptedWorkTest {
         Pod next = new Pod().start();
         var answers = List.of(next.ask("plain", new Pay(style, millis)), next.ask("moving", new Pay(style, millis)));
 
-        assertThat(old.shutDown()).isLessThan(ofMillis(millis + 700));
+        assertThat(old.shutDown()).isLessThan(ofMillis(millis + 100));
 
         assertThat(answers).map(Future::resultNow).containsOnly(1);
         assertThat(charges()).isEqualTo(2);
@@ -368,6 +377,22 @@ final class AcceptedWorkTest {
         assertThat(old.shutDown()).isLessThan(ofSeconds(6));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"blocking", "looping"})
+    void endlessWorkFromInitGetsOnlyItsTimeToStop(String kind) {
+        options = options.redistribution(Redistribution.active(100, ofSeconds(1)));
+        Pod old = new Pod().start();
+        for (int i = 0; i < 8; i++) {
+            var _ = old.ask(kind + i, new Count());
+        }
+        Pod next = new Pod().start();
+        simulation.runFor(ofSeconds(5));
+
+        assertThat(next.accounts.children()).map(Child::owner).contains(old.node.name(), next.node.name());
+        assertThat(old.shutDown()).isLessThan(ofSeconds(6));
+        assertThat(next.shutDown()).isLessThan(ofSeconds(1));
+    }
+
     @Test
     void aNodeThatLosesItsQuorumInAShutdownWaitsForTerminate() {
         options = SupervisorOptions.of(Placement.quorum("n1", "n2"));
@@ -488,7 +513,9 @@ final class AcceptedWorkTest {
 
     private Node newNode() {
         return simulation.start(
-                "n" + ++nodes, Protocols.of(Plain.class, Moving.class), Resources.of(new Effects(effects)));
+                "n" + ++nodes,
+                Protocols.of(Eager.class, Plain.class, Moving.class),
+                Resources.of(new Effects(effects)));
     }
 
     private DistributedSupervisor accounts(Cluster cluster) {
@@ -496,7 +523,14 @@ final class AcceptedWorkTest {
                 cluster,
                 "accounts",
                 options,
-                id -> ChildSpec.of(id, id.startsWith("plain") ? new Plain() : new Moving()));
+                id -> ChildSpec.of(
+                        id,
+                        switch (id.replaceAll("\\d", "")) {
+                            case "plain" -> new Plain();
+                            case "blocking" -> new Eager(true);
+                            case "looping" -> new Eager(false);
+                            default -> new Moving();
+                        }));
     }
 
     private final class Pod {

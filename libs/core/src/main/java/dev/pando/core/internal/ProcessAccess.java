@@ -121,7 +121,11 @@ public abstract class ProcessAccess {
     /// exits reports [WorkerNotice.Terminating].
     public abstract void retire(Node node, Pid server, ExitReason reason);
 
-    /// Whether an exit signal would end a local server in the middle of its work.
+    /// How long the current callback of a worker has run, if that has no state to keep, and is still busy with the work
+    /// that its `init` began. It has accepted no request, and its successor would begin the same work.
+    public abstract Optional<Duration> initialCallbackTime(Node node, Pid worker);
+
+    /// Whether an exit signal would end a local server in the middle of work that it has accepted.
     public abstract boolean wouldInterrupt(Node node, Pid server);
 
     /// The processes of these supervision trees that run code when they are stopped, in the order of their starts.

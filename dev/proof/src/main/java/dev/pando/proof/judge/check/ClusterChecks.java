@@ -89,6 +89,7 @@ final class ClusterChecks {
                         harms.accept(Harm.of(Rule.WRONG_HEALTH, health));
                     }
                     if (health.failing().stream()
+                            .filter(check -> !(plan.has(Option.LISTENS) && check.endsWith(".workers-hung")))
                             .anyMatch(check -> CHECKS_OF_THE_PAST.stream().noneMatch(check::endsWith))) {
                         harms.accept(Harm.of(Rule.WRONG_HEALTH, health));
                     }

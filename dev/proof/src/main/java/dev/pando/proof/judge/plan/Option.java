@@ -62,6 +62,8 @@ public enum Option {
     LONG_POLLS(10),
     /// Further workers run jobs with `continueWith`, in steps of this time.
     STEPS(8, Option::time),
+    /// Further workers, without `Handoff`, block for good after their `init`, as in a read from a socket.
+    LISTENS(8),
     /// The idle time after which a worker passivates.
     PASSIVATES(12, Option::timeout),
     /// Further workers are terminated, one by one.

@@ -45,7 +45,11 @@ final class Callbacks {
 
     State init() {
         List<Long> saved = world.table.getOrDefault(name, List.of());
-        start(false);
+        if (id.role() == WorkerId.Role.LISTENER) {
+            Self.continueWith(new Worker.Listen());
+        } else {
+            start(false);
+        }
         return new State(Self.pid().toString(), saved, List.of(), "x".repeat(1_000 * plan.get(Option.BALLAST)));
     }
 
@@ -122,6 +126,10 @@ final class Callbacks {
             case Worker.Read read -> Step.reply(read, state.writes(), state);
             case Worker.Finish finish -> Step.stop(finish, true, ExitReason.normal(), state);
             case Worker.NextStep next -> Step.noReply(step(next, state));
+            case Worker.Listen _ -> {
+                Self.sleep(Duration.ofDays(1));
+                yield Step.noReply(state);
+            }
             case Worker.BadRequest(String text) -> throw crash("too long: " + text);
             case Worker.Tick _ when world.isOutage() -> throw crash("the device does not answer");
             case Worker.Tick _ -> Step.noReply(state);
@@ -136,19 +144,26 @@ final class Callbacks {
     private State write(long number, int cost, State state) {
         world.record(new Effect(instance.at(), name, number, Self.pid().toString(), state.origin()));
         instance.work(name, cost, number);
-        At begun = instance.at();
-        if (plan.has(Option.CALLS_NEIGHBOUR)) {
-            id.neighbour().ifPresent(other -> world.clients.forward(instance, other));
-        }
-        if (plan.has(Option.CALLS_SERVICES)) {
-            Clients.attempt(instance.tree::callServices)
-                    .ifPresent(reason -> world.record(new ServiceFailed(instance.at(), name, reason.describe())));
-        }
-        if (world.now() > begun.millis()) {
-            world.record(new Busy(begun, name, world.now(), 0));
-        }
+        callOthers();
         state.polls().forEach(poll -> poll.reply(true));
         return state.with(List.of(number), List.of());
+    }
+
+    private void callOthers() {
+        At begun = instance.at();
+        try {
+            if (plan.has(Option.CALLS_NEIGHBOUR)) {
+                id.neighbour().ifPresent(other -> world.clients.forward(instance, other));
+            }
+            if (plan.has(Option.CALLS_SERVICES)) {
+                Clients.attempt(instance.tree::callServices)
+                        .ifPresent(reason -> world.record(new ServiceFailed(instance.at(), name, reason.describe())));
+            }
+        } finally {
+            if (world.now() > begun.millis()) {
+                world.record(new Busy(begun, name, world.now(), 0));
+            }
+        }
     }
 
     private Step<State> reply(Worker.Write call, State state) {

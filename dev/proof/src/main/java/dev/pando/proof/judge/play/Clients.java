@@ -112,9 +112,10 @@ final class Clients {
         haveArrived = true;
         lastAction = world.now();
         if (plan.has(Option.STEPS)) {
-            ids(Role.JOB, JOBS)
-                    .forEach(id -> serve(
-                            on -> attempt(() -> on.tree.supervisorOf(id).startOrGet(on.tree.spec(id), LONG_TIMEOUT))));
+            startAll(Role.JOB);
+        }
+        if (plan.has(Option.LISTENS)) {
+            startAll(Role.LISTENER);
         }
         if (plan.has(Option.TRICKLE)) {
             repeat(500 + plan.longestHandlerMillis() / 2.0, () -> serve(this::request));
@@ -125,6 +126,12 @@ final class Clients {
         if (plan.has(Option.LOAD)) {
             hotWorkers().forEach(this::load);
         }
+    }
+
+    private void startAll(Role role) {
+        ids(role, JOBS)
+                .forEach(id -> serve(
+                        on -> attempt(() -> on.tree.supervisorOf(id).startOrGet(on.tree.spec(id), LONG_TIMEOUT))));
     }
 
     /// One on each node, so that each action meets one.

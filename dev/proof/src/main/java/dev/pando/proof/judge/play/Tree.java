@@ -114,6 +114,7 @@ final class Tree {
 
     ChildSpec spec(WorkerId id) {
         return ChildSpec.of(id.toString(), Worker.of(plan, id))
+                .shutdown(id.role() == WorkerId.Role.LISTENER ? Duration.ofSeconds(1) : ChildSpec.SHUTDOWN)
                 .restart(id.role() == WorkerId.Role.ENDING ? Restart.TRANSIENT : Restart.PERMANENT);
     }
 

@@ -39,6 +39,8 @@ sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
 
     record NextStep() implements Message, Cast {}
 
+    record Listen() implements Message, Cast {}
+
     /// The writes, and the open long polls.
     ///
     /// @param origin the process whose `init` has made this state
@@ -106,6 +108,9 @@ sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
     }
 
     static Worker of(Plan plan, WorkerId id) {
+        if (id.role() == WorkerId.Role.LISTENER) {
+            return new Plain(id);
+        }
         if (plan.hasHandoff()) {
             return plan.has(Option.MERGES) ? new Merging(id) : new Moving(id);
         }

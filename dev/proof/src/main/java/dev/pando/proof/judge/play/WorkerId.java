@@ -14,7 +14,9 @@ record WorkerId(Role role, int number) {
         /// Runs from the start, until a client ends it.
         ENDING,
         /// Works through a job.
-        JOB
+        JOB,
+        /// Blocks for good.
+        LISTENER
     }
 
     static WorkerId parse(String id) {

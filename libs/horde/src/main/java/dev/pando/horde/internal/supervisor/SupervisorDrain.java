@@ -128,6 +128,13 @@ public final class SupervisorDrain implements NodeDrain.Part {
             Ref monitor = Self.monitor(relay);
             var _ = Self.receive(Down.class, down -> down.ref().equals(monitor), since(begun, limit));
         }
+        if (relays.stream().anyMatch(node::isAlive)) {
+            log.warn(
+                    "{} has waited in vain for deferred replies of {}. If they are long polls, keep their From in the"
+                            + " worker's state, so that they fail at the move",
+                    node,
+                    this);
+        }
         return !relays.isEmpty();
     }
 

@@ -46,6 +46,7 @@ import dev.pando.horde.internal.supervisor.local.PausedChildren;
 import dev.pando.horde.internal.supervisor.local.PendingStarts;
 import dev.pando.horde.internal.supervisor.local.SuspendedStates;
 import dev.pando.horde.internal.supervisor.moves.Adoptions;
+import dev.pando.horde.internal.supervisor.moves.Exports;
 import dev.pando.horde.internal.supervisor.moves.MoveFlow;
 import dev.pando.horde.internal.supervisor.moves.MoveWaits;
 import dev.pando.horde.internal.supervisor.moves.Moves;
@@ -368,7 +369,7 @@ final class SupervisorState {
             }
             case SupervisorProtocol.Tick _ -> tick();
             case SupervisorProtocol.Retry(String id, long version) -> children.retry(id, version);
-            case SupervisorProtocol.ExportAgain(Pid pid) -> losers.exportAgain(pid);
+            case SupervisorProtocol.ExportAgain _ -> {}
             case SupervisorProtocol.ExportOverdue(Pid pid) -> losers.expireExport(pid);
             case SupervisorProtocol.Overdue(Pid pid) -> Self.exit(pid, ExitReason.killed());
         }
@@ -392,8 +393,8 @@ final class SupervisorState {
             case Startup.IntroductionDue _ -> startup.introduce();
             case GracefulShutdown.NodeDrains drains -> beginDrain(drains);
             case HandOver.Suspended suspended -> signals.dispatchExport(suspended);
-            case Moves.ExportsDue due -> moves.hurryExports(due);
-            case Moves.FlowTimer timer -> moves.applyFlowTimer(timer);
+            case Exports.Due due -> moves.hurryExports(due);
+            case Exports.FlowTimer timer -> moves.applyFlowTimer(timer);
             case Outbox.Due _ -> outbox.sendDue();
             case Outbox.Unsent unsent -> dispatchUnsent(unsent);
             case Slices.Next next -> next.run();
@@ -461,6 +462,7 @@ final class SupervisorState {
         records.renewRequested();
         restores.tick();
         deployCheck.evaluate();
+        rebalancer.setHalted(directory.readiness().halt().isPresent());
         quorumChanges.check();
         guard.tick();
         failover.askAgain();

@@ -31,8 +31,6 @@ import org.slf4j.event.Level;
 /// of each copy, which [Merges] passes to the winner. Confined to the server's process.
 public final class ConflictLosers {
 
-    private static final Duration PAUSE = Duration.ofMillis(10);
-
     private final Node node;
     private final Merges merges;
     private final LostStates lostStates;
@@ -108,18 +106,11 @@ public final class ConflictLosers {
                 end(pid, copy.reason(), copy.entry().spec().shutdown());
                 merges.hold(copy.entry(), suspended.id(), state, copy.contained());
             }
-            // The copy still owes deferred replies, which it may send soon, so try again.
-            case HandOver.Outcome.Refused(ExitReason.Overloaded _) ->
-                Self.sendAfter(PAUSE, new SupervisorProtocol.ExportAgain(pid));
+            // The copy still owes deferred replies, and exports its state once it has sent them.
+            case HandOver.Outcome.Refused(ExitReason.Overloaded _) -> {}
             case HandOver.Outcome.Refused(ExitReason reason) -> giveUp(pid, reason);
         }
         return true;
-    }
-
-    public void exportAgain(Pid pid) {
-        if (copies.containsKey(pid)) {
-            suspend(pid, Export.afterAllReplies(node, Export.Turn.AFTER_MAILBOX));
-        }
     }
 
     /// Hurries a copy that has not exported its state in time, and ends it the next time.

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// One move that has begun. [Moves] drives it.
@@ -46,12 +47,11 @@ final class Move {
     final Set<NodeName> failedOn = new LinkedHashSet<>();
 
     int rounds;
-    int exportRefusals;
     Export.Turn turn = Export.Turn.AFTER_MAILBOX;
-    /// Whether the child will be asked again. It may refuse one request twice.
-    boolean isRetryScheduled;
-    /// Whether the child has refused since the move's timeout was set, and so does not hang.
-    boolean hasAnswered;
+    /// When the child was last asked for its state.
+    long askedNanos;
+    /// When the wait for a child that has refused ends.
+    OptionalLong waitEndNanos = OptionalLong.empty();
 
     Phase phase;
     /// Identifies the current phase, so that late messages from an earlier phase are ignored.

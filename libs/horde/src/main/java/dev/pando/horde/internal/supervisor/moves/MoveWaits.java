@@ -59,6 +59,13 @@ public final class MoveWaits {
         return isStopping ? Node.FOREVER : Duration.ofNanos(Math.max(0, left));
     }
 
+    /// As [#forHandlers], for a callback that serves no request. Like a plain process, it gets its time to stop.
+    Duration forInitialWork(Move move, Duration running) {
+        long left = nanos(move.shutdown) - Math.min(nanos(running), clock.nanos() - move.begunNanos);
+        long ofCaller = move.wish.deadlines().handlerNanos() - clock.nanos();
+        return Duration.ofNanos(isStopping ? Math.max(0, left) : Math.max(0, Math.min(left, ofCaller)));
+    }
+
     /// After this time, a move that begins now overtakes its child's mailbox.
     Duration mailbox() {
         return Duration.ofNanos(Math.clamp(endNanos - clock.nanos(), 0, baseNanos()));
@@ -85,16 +92,6 @@ public final class MoveWaits {
         long replies = Math.max(baseNanos(), deadlines.repliesNanos() - begunNanos);
         long work = Math.clamp(deadlines.workNanos() - begunNanos, baseNanos(), 3 * quarterNanos);
         return new Export(turn, capped(begunNanos + replies), capped(begunNanos + work), relaysReplies);
-    }
-
-    boolean isPastReplies(Export export) {
-        return clock.nanos() - export.repliesUntilNanos() >= 0;
-    }
-
-    /// Shortens a delay so that it misses no deadline of an export.
-    Duration untilNextDeadline(Export export, Duration delay) {
-        long left = (isPastReplies(export) ? export.workUntilNanos() : export.repliesUntilNanos()) - clock.nanos();
-        return left > 0 && left < delay.toNanos() ? Duration.ofNanos(left) : delay;
     }
 
     private long baseNanos() {

@@ -10,7 +10,6 @@ import dev.pando.core.Handoff;
 import dev.pando.core.Inheritance;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
-import dev.pando.core.Notice;
 import dev.pando.core.Pid;
 import dev.pando.core.Ref;
 import dev.pando.core.Self;
@@ -18,7 +17,6 @@ import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
 import dev.pando.core.internal.server.PackedState;
-import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
 import dev.pando.core.wire.WireException;
 import dev.pando.horde.ChildState;
@@ -33,10 +31,8 @@ import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Adopt;
 import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.Outbox;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,8 +59,6 @@ import org.slf4j.event.Level;
 /// nodes run the child, the copy on this node wins, as after a partition.
 public final class Moves {
 
-    /// The back-off between two requests to a child that owes deferred replies.
-    private static final BackOff EXPORT_RETRY = new BackOff(Duration.ofMillis(10), Duration.ofMillis(500));
     /// The back-off between two rounds of offering a child to all nodes.
     private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
     private static final int ROUNDS_MAX = 8;
@@ -74,15 +68,6 @@ public final class Moves {
 
     /// Beyond this backlog, other nodes learn only of the end of each move, and not of its beginning.
     private static final int ANNOUNCED_BACKLOG_MAX = 256;
-
-    /// Timer: see [MoveFlow#skipIfBusy] and [MoveFlow#expire]. The moves of a batch share their timers, which would
-    /// otherwise outnumber their messages.
-    public record FlowTimer(List<Ref> moves, boolean expires) implements Notice {}
-
-    /// Timer: the children of a batch have had their time for their mailboxes.
-    public record ExportsDue(List<ExportDue> exports) implements Notice {}
-
-    record ExportDue(Payload key, long step) {}
 
     /// The operations of the server that moves need.
     public interface Context {
@@ -147,8 +132,7 @@ public final class Moves {
     private final MoveFlow flow;
     private final MoveWaits waits;
     private final Offers offers;
-    /// The moves whose wait is over, and that need their reservations again.
-    private final Deque<ExportDue> exportsDue = new ArrayDeque<>();
+    private final Exports exports;
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
     private final List<Pid> released = new ArrayList<>();
 
@@ -174,6 +158,7 @@ public final class Moves {
         this.queue = new MoveQueue(node.host().clock(), context, this::advance);
         this.waits = waits;
         this.offers = new Offers(node, context, states, outbox);
+        this.exports = new Exports(node, context, flow, waits, Collections.unmodifiableMap(open));
         this.timeout = timeout;
         this.lostStates = lostStates;
         this.eventLog = eventLog;
@@ -214,6 +199,9 @@ public final class Moves {
         } else if (move.phase == Phase.SUSPENDING) {
             move.wish = wish;
             wish.to().flatMap(context::server).ifPresent(target -> move.target = target);
+            if (move.waitEndNanos.isPresent() || move.turn == Export.Turn.NEXT) {
+                exports.queue(move);
+            }
         }
     }
 
@@ -241,12 +229,7 @@ public final class Moves {
 
     /// Begins the next moves, up to the limit of concurrent moves.
     public void advance() {
-        List<Ref> hurried = new ArrayList<>();
-        while (!exportsDue.isEmpty() && flow.hasBudget()) {
-            hurry(exportsDue.remove()).ifPresent(hurried::add);
-        }
-        startFlowTimers(hurried);
-
+        exports.askQueued();
         List<Move> batch = new ArrayList<>();
         for (Pid target : queue.placeNext()) {
             if (flow.admitsBatch(target)) {
@@ -254,7 +237,7 @@ public final class Moves {
             }
         }
         if (!batch.isEmpty()) {
-            startTimers(batch);
+            exports.startTimers(batch);
         }
     }
 
@@ -267,25 +250,7 @@ public final class Moves {
         return node.host().clock().nanos();
     }
 
-    private void startFlowTimers(List<Ref> batch) {
-        if (!batch.isEmpty()) {
-            Self.sendAfter(MoveFlow.BUSY_AFTER, new FlowTimer(batch, false));
-            Self.sendAfter(waits.reservation(), new FlowTimer(batch, true));
-        }
-    }
-
-    private void startTimers(List<Move> batch) {
-        startFlowTimers(batch.stream().map(move -> move.suspension).toList());
-        List<ExportDue> exports = batch.stream()
-                .filter(move -> move.phase == Phase.SUSPENDING)
-                .map(move -> new ExportDue(move.key, move.step))
-                .toList();
-        if (!exports.isEmpty()) {
-            Self.sendAfter(waits.mailbox(), new ExportsDue(exports));
-        }
-    }
-
-    public void applyFlowTimer(FlowTimer timer) {
+    public void applyFlowTimer(Exports.FlowTimer timer) {
         timer.moves().forEach(timer.expires() ? flow::expire : flow::skipIfBusy);
         advance();
     }
@@ -345,19 +310,19 @@ public final class Moves {
     private Move begin(Entry entry, Wish wish, Pid target) {
         boolean running = entry.state() == ChildState.RUNNING;
         // A shard finishes its work in `terminate`, and a plain process has no point between two messages.
-        boolean exports = running
+        boolean suspends = running
                 && (entry.isHandoff() || (flow.hasWorkers() && entry.spec().behaviour() instanceof GenServer));
-        Phase phase = exports ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
+        Phase phase = suspends ? Phase.SUSPENDING : running ? Phase.STOPPING : Phase.ADOPTING;
         Move move = new Move(entry, target, wish, now(), node.newRef(), phase);
         move.inheritance = context.inheritance(entry);
         open.put(entry.key(), move);
-        flow.reserve(move.suspension, move.target, exports && move.isHandoff, queue.size());
+        flow.reserve(move.suspension, move.target, suspends && move.isHandoff, queue.size());
         Entry leaving = context.markHandingOver(
-                entry, exports ? entry.pid() : Optional.empty(), !exports || queue.size() < ANNOUNCED_BACKLOG_MAX);
+                entry, suspends ? entry.pid() : Optional.empty(), !suspends || queue.size() < ANNOUNCED_BACKLOG_MAX);
         enter(move, phase);
         switch (phase) {
-            case SUSPENDING -> suspend(move);
-            case STOPPING -> stop(entry.spec(), move.pid.orElseThrow());
+            case SUSPENDING -> exports.ask(move);
+            case STOPPING -> stop(move);
             case ADOPTING -> send(leaving, move);
         }
         return move;
@@ -371,66 +336,45 @@ public final class Moves {
         move.phase = phase;
         move.step = ++steps;
         if (phase != Phase.STOPPING && !context.isLeaving()) {
-            startTimeout(move);
+            setOverdue(move, timeout);
         }
     }
 
-    private void startTimeout(Move move) {
-        move.hasAnswered = false;
-        Self.sendAfter(timeout, new SupervisorProtocol.MoveOverdue(move.id(), move.step));
+    private static void setOverdue(Move move, Duration after) {
+        Self.sendAfter(after, new SupervisorProtocol.MoveOverdue(move.id(), move.step));
     }
 
-    private static void stop(ChildSpec spec, Pid pid) {
+    private static void stop(Move move) {
+        Pid pid = move.pid.orElseThrow();
         Self.exit(pid, StopReasons.MOVE);
-        Self.sendAfter(spec.shutdown(), new SupervisorProtocol.Overdue(pid));
+        Self.sendAfter(move.shutdown, new SupervisorProtocol.Overdue(pid));
     }
 
-    private void suspend(Move move) {
-        Export when = mayAbandonReplies(move) ? export(move) : Export.afterAllReplies(node, move.turn);
-        ProcessAccess.get().suspend(node, move.pid.orElseThrow(), move.suspension, Self.pid(), when);
-    }
-
-    private Export export(Move move) {
-        return waits.export(
-                move.turn,
-                move.begunNanos,
-                move.wish.deadlines(),
-                node.understands(move.target.node(), Feature.MOVED_REPLIES));
-    }
-
-    /// A target of release 0.5 would handle an unanswered call again.
-    private boolean mayAbandonReplies(Move move) {
-        NodeName target = move.target.node();
-        return !move.wish.isOptional()
-                && (!move.isHandoff
-                        || node.understands(target, Feature.PACKED_STATES)
-                        || context.server(target).isEmpty());
-    }
-
-    public void hurryExports(ExportsDue batch) {
-        for (ExportDue due : batch.exports()) {
-            Move move = open.get(due.key());
-            if (move != null && move.step == due.step()) {
-                move.turn = Export.Turn.NEXT;
-                if (move.mayInterrupt()) {
-                    Self.sendAfter(waits.forHandlers(move), new SupervisorProtocol.MoveOverdue(move.id(), move.step));
-                }
-                if (!move.isRetryScheduled) {
-                    exportsDue.add(due);
-                }
-            }
-        }
+    public void hurryExports(Exports.Due batch) {
+        batch.requests().forEach(request -> exports.waiting(request).ifPresent(this::hurry));
         advance();
     }
 
-    private Optional<Ref> hurry(ExportDue due) {
-        Move move = open.get(due.key());
-        if (move == null || move.step != due.step()) {
-            return Optional.empty();
+    private void hurry(Move move) {
+        move.turn = Export.Turn.NEXT;
+        if (initialCallbackTime(move).isPresent()) {
+            // It may never be free, and has no request to lose.
+            move.wish = new Wish(move.wish.to(), move.wish.deadlines(), Optional.empty());
         }
-        flow.reserve(move.suspension, move.target, true, exportsDue.size());
-        suspend(move);
-        return Optional.of(move.suspension);
+        if (move.mayInterrupt()) {
+            setOverdue(move, timeForHandlers(move));
+        }
+        exports.queue(move);
+    }
+
+    private Duration timeForHandlers(Move move) {
+        return initialCallbackTime(move)
+                .map(time -> waits.forInitialWork(move, time))
+                .orElseGet(() -> waits.forHandlers(move));
+    }
+
+    private Optional<Duration> initialCallbackTime(Move move) {
+        return ProcessAccess.get().initialCallbackTime(node, move.pid.orElseThrow());
     }
 
     /// Handles a local child that has exported its state or refused to.
@@ -442,7 +386,7 @@ public final class Moves {
         switch (outcome) {
             case HandOver.Outcome.Taken(Exported replies) when !move.isHandoff -> retire(move, replies);
             case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
-            case HandOver.Outcome.Refused(ExitReason.Overloaded reason) -> retryExportLater(move, reason);
+            case HandOver.Outcome.Refused(ExitReason.Overloaded reason) -> awaitBusy(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
         }
@@ -468,9 +412,14 @@ public final class Moves {
                 Level.WARN,
                 "interrupts",
                 move.id(),
-                "its handler has outlasted the time for its move, and may run again on another node");
+                "its handler has outlasted the time for its move, and may run again on another node. If it blocks"
+                        + " on purpose, move that code into Self.spawnLink");
         boolean hadItsTime = Duration.ofNanos(now() - move.begunNanos).compareTo(move.shutdown) >= 0;
-        Self.exit(pid, hadItsTime ? ExitReason.killed() : StopReasons.MOVE);
+        if (hadItsTime) {
+            Self.exit(pid, ExitReason.killed());
+        } else {
+            stop(move);
+        }
     }
 
     /// Ends the children without [Handoff] that are still busy when the supervisor stops.
@@ -478,20 +427,12 @@ public final class Moves {
         open.values().stream().filter(Move::mayInterrupt).forEach(move -> interrupt(move, move.pid.orElseThrow()));
     }
 
-    private void retryExportLater(Move move, ExitReason reason) {
-        if (!context.isLeaving() && !mayAbandonReplies(move) && waits.isPastReplies(export(move))) {
+    private void awaitBusy(Move move, ExitReason reason) {
+        if (exports.awaitBusy(move)) {
+            advance();
+        } else {
             postpone(move, reason);
-            return;
         }
-        move.hasAnswered = true;
-        if (!move.isRetryScheduled) {
-            move.isRetryScheduled = true;
-            Self.sendAfter(
-                    waits.untilNextDeadline(export(move), EXPORT_RETRY.delay(move.exportRefusals++)),
-                    new SupervisorProtocol.SuspendAgain(move.id(), move.step));
-        }
-        flow.remove(move.suspension);
-        advance();
     }
 
     private void postpone(Move move, ExitReason reason) {
@@ -504,21 +445,12 @@ public final class Moves {
         lostStates.logDropped(move.id(), reason);
         move.inheritance = Optional.of(new Inheritance.Lost(reason));
         enter(move, Phase.STOPPING);
-        context.mine(move.key).ifPresent(entry -> stop(entry.spec(), move.pid.orElseThrow()));
+        stop(move);
     }
 
     public void suspendAgain(String id, long step) {
-        Move move = open.get(new Payload(id));
-        if (move != null && move.step == step) {
-            move.isRetryScheduled = false;
-            if (waits.isPastReplies(export(move))) {
-                // The waits of a drain end together, and their states must not all be exported at once.
-                exportsDue.add(new ExportDue(move.key, step));
-                advance();
-            } else {
-                suspend(move);
-            }
-        }
+        exports.waiting(new Exports.Request(new Payload(id), step)).ifPresent(exports::queue);
+        advance();
     }
 
     /// Handles the exit of a child's process. An exit that the move did not cause aborts the move. The caller then
@@ -711,22 +643,26 @@ public final class Moves {
         if (move == null || move.step != step) {
             return;
         }
-        if (move.mayInterrupt()) {
-            Duration left = waits.forHandlers(move);
-            if (left.isZero()) {
-                interrupt(move, beginStop(move));
-            } else {
-                Self.sendAfter(left, new SupervisorProtocol.MoveOverdue(id, step));
-            }
-        } else if (!context.isLeaving()) {
-            if (move.phase != Phase.SUSPENDING) {
-                abandonOffer(move, new ExitReason.Timeout(timeout));
-            } else if (move.hasAnswered || move.isRetryScheduled) {
-                startTimeout(move);
-            } else {
-                postpone(move, new ExitReason.Timeout(timeout));
-            }
+        if (context.isLeaving() && !move.mayInterrupt()) {
+            return;
         }
+        Duration left = move.mayInterrupt() ? timeForHandlers(move) : timeForAnswer(move);
+        if (left.isPositive()) {
+            setOverdue(move, left);
+        } else if (move.mayInterrupt()) {
+            interrupt(move, beginStop(move));
+        } else if (move.phase == Phase.SUSPENDING) {
+            postpone(move, new ExitReason.Timeout(timeout));
+        } else {
+            abandonOffer(move, new ExitReason.Timeout(timeout));
+        }
+    }
+
+    /// The timeout of a child that has asked for more time begins when that time ends.
+    private Duration timeForAnswer(Move move) {
+        return move.phase == Phase.SUSPENDING && move.waitEndNanos.isPresent()
+                ? timeout.minusNanos(now() - move.waitEndNanos.getAsLong())
+                : Duration.ZERO;
     }
 
     /// Handles the loss of a node that may be the target of moves.

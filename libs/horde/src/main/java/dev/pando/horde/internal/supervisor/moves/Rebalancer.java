@@ -33,6 +33,7 @@ public final class Rebalancer {
     /// The change of the members after which [#checkArrival] has last asked for a further round.
     private long recheckedChange;
     private boolean isRetryScheduled;
+    private boolean isHalted;
 
     public Rebalancer(Redistribution redistribution, Moves moves, RecordStore records, Peers peers, Placer placer) {
         this.redistribution = redistribution;
@@ -66,6 +67,14 @@ public final class Rebalancer {
         if (redistribution instanceof Redistribution.Active(int _, Duration settle)) {
             Self.sendAfter(settle, new SupervisorProtocol.Settled(changes));
         }
+    }
+
+    /// A halt ends with a child that this node has asked for, wherever that one belongs.
+    public void setHalted(boolean halted) {
+        if (isHalted && !halted) {
+            reschedule();
+        }
+        isHalted = halted;
     }
 
     /// Begins to move children, unless the members have changed again.

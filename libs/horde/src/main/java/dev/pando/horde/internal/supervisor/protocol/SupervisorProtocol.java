@@ -276,7 +276,7 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @WireName("dev.pando.horde.SupervisorProtocol$MoveOverdue")
     record MoveOverdue(String id, long step) implements SupervisorProtocol, Cast {}
 
-    /// Timer: ask a losing copy again to export its state.
+    /// No node sends this timer any more. Its type is released.
     @Requires(Feature.MERGE_RECEIPTS)
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$ExportAgain")
     record ExportAgain(Pid pid) implements SupervisorProtocol, Cast {}
