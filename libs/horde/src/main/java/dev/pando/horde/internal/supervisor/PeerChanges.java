@@ -116,7 +116,7 @@ final class PeerChanges {
         arrivals.refresh();
     }
 
-    /// Adds a peer or a server of another scope, or updates the build of a known peer.
+    /// Adds a peer or a server of another scope, or updates a known peer.
     void addServer(Sync.Introduction introduction) {
         peers.removePredecessor(introduction).ifPresent(this::releasePeer);
         arrivals.refresh();
@@ -128,6 +128,8 @@ final class PeerChanges {
             return;
         }
         boolean hasChanged = builds.learn(introduction.server(), introduction.build());
+        boolean isEstablished = !introduction.isNewcomer()
+                && peers.newcomers().markEstablished(introduction.server().node());
         if (!peers.knows(introduction.server())) {
             restores.warn(introduction.server());
         }
@@ -137,8 +139,15 @@ final class PeerChanges {
             guard.addPeer(introduction.server());
             lostStates.sendAllTo(introduction.server());
             placeWaiting();
-        } else if (hasChanged) {
+        } else if (isEstablished || hasChanged) {
             reconsiderPlacement();
+        }
+    }
+
+    /// Notifies the peers once they can move children to this server.
+    void announceIfEstablished() {
+        if (peers.newcomers().includesSelf() && (guard.requiresQuorum() ? failover.hasQuorum() : peers.hasMetAll())) {
+            peers.announceEstablished();
         }
     }
 

@@ -83,7 +83,8 @@ final class Requests {
     }
 
     void place(SupervisorProtocol.Place place) {
-        if (records.get(new Payload(place.spec().id())).isPresent() || !arrivals.postpones(place)) {
+        if (records.get(new Payload(place.spec().id())).isPresent()
+                || !arrivals.postpones(place, guard.refusal().isPresent())) {
             router.route(specs.received(place.spec(), Owner.of(place.requester())), place.requester(), place.hops());
         }
     }

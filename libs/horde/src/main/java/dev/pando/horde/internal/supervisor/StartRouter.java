@@ -30,8 +30,8 @@ import java.util.Optional;
 /// either gets the child or times out.
 ///
 /// All requests for a new child go to its [arbiter][Placer#arbiter]. That node delegates the start if it cannot run
-/// the spec, or if the placement prefers another node. It sends all further requests there too, until it has the
-/// child's record. So nodes with different builds, or different views of the loads, start one copy.
+/// the spec, if it awaits its first quorum, or if the placement prefers another node. It sends all further requests
+/// there too, until it has the child's record. So nodes with different builds or views of the loads start one copy.
 final class StartRouter {
 
     private static final int HOPS_MAX = 3;

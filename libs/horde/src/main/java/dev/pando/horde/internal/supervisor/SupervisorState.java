@@ -441,6 +441,7 @@ final class SupervisorState {
         updates.finish();
         catchUpOnTimers();
         peers.announceBuild();
+        peerChanges.announceIfEstablished();
         if (!guard.isStoppingChildren()) {
             shutdown.answerIfDone(guard::seesMajority);
         }

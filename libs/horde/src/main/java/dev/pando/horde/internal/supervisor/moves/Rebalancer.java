@@ -97,7 +97,9 @@ public final class Rebalancer {
         if (redistribution instanceof Redistribution.Active(int perSecond, Duration _)) {
             int most = (int) Math.max(1, perSecond * STEP_INTERVAL.toMillis() / 1000);
             for (int begun = 0; begun < most && !toLookAt.isEmpty(); ) {
-                Optional<Entry> next = records.mine(toLookAt.remove());
+                // A further round follows when a newcomer is established.
+                Optional<Entry> next =
+                        records.mine(toLookAt.remove()).filter(entry -> !placer.belongsOnNewcomer(entry));
                 if (next.filter(this::willBeMisplaced).isPresent()) {
                     retryLater();
                 } else if (next.filter(this::isMisplaced).isPresent()) {

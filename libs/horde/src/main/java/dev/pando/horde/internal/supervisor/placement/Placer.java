@@ -16,6 +16,7 @@ import dev.pando.horde.internal.supervisor.placement.DelayedPlacement.Absence;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.Owner;
 import dev.pando.horde.internal.supervisor.protocol.WorkerBuild;
+import dev.pando.horde.internal.supervisor.replication.Newcomers;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.Replica;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class Placer {
     private final Specs specs;
     private final GroupedLog eventLog;
     private final boolean needsArbiter;
+    private final boolean needsQuorum;
     private boolean stopping;
 
     public Placer(
@@ -56,6 +58,7 @@ public final class Placer {
         this.builds = builds;
         this.specs = specs;
         this.eventLog = eventLog;
+        this.needsQuorum = options.placement().required().isPresent();
         this.needsArbiter = readsRecords(options.placement());
     }
 
@@ -80,9 +83,7 @@ public final class Placer {
         if (avoided.isEmpty()) {
             return place(spec);
         }
-        List<Candidate> others = candidates(spec).stream()
-                .filter(candidate -> !avoided.contains(candidate.node()))
-                .toList();
+        List<Candidate> others = except(candidates(spec), avoided::contains);
         return place(spec, others, peers.labels()::absence).or(() -> place(spec));
     }
 
@@ -99,10 +100,16 @@ public final class Placer {
 
     /// The node on which this node, as the [#arbiter], starts a new child; empty for itself.
     public Optional<NodeName> arbitrate(ChildSpec spec, Pid requester) {
-        if (!needsArbiter) {
+        Newcomers newcomers = peers.newcomers();
+        boolean awaitsQuorum = needsQuorum && newcomers.includesSelf();
+        // A server that has not met this one has another arbiter.
+        if (awaitsQuorum ? newcomers.hasUnmetPeers() : !needsArbiter) {
             return Optional.empty();
         }
-        return place(spec)
+        List<Candidate> all = candidates(spec);
+        Absence absence = peers.labels()::absence;
+        return place(spec, needsQuorum ? except(all, newcomers::isBypassed) : all, absence)
+                .or(() -> place(spec, all, absence))
                 .filter(chosen -> peers.on(chosen)
                         .filter(server -> specs.canRun(Owner.of(server), spec, Owner.of(requester)))
                         .isPresent());
@@ -161,20 +168,21 @@ public final class Placer {
         stopping = true;
     }
 
-    /// The node for a child, if that is not this one.
+    /// The node for a child, if that is not this one. A drain chooses one of the [Newcomers] only as a last resort.
     ///
     /// @param without the nodes to exclude
     public Optional<NodeName> elsewhere(ChildSpec spec, Set<NodeName> without) {
-        List<Candidate> others = without.isEmpty()
-                ? candidates(spec)
-                : candidates(spec).stream()
-                        .filter(candidate -> !without.contains(candidate.node()))
-                        .toList();
+        List<Candidate> others = without.isEmpty() ? candidates(spec) : except(candidates(spec), without::contains);
         if (others.isEmpty() && stopping) {
             others = candidates(
                     spec, other -> !without.contains(other.node()) && specs.canRun(other, spec, Owner.of(Self.pid())));
         }
+        Set<NodeName> newcomers = peers.newcomers().peers();
         Optional<NodeName> chosen = place(spec, others, Absence.FOREVER);
+        if (peers.isLeaving() && chosen.filter(newcomers::contains).isPresent()) {
+            chosen = Optional.of(place(spec, except(others, newcomers::contains), Absence.FOREVER)
+                    .orElse(chosen.get()));
+        }
         return node.name().equals(chosen.orElse(null)) ? Optional.empty() : chosen;
     }
 
@@ -182,6 +190,13 @@ public final class Placer {
     public boolean isMisplaced(Entry entry) {
         return !options.placement().drawsAnew()
                 && elsewhere(entry.spec(), Set.of()).isPresent();
+    }
+
+    /// Whether placement would now choose one of the [Newcomers] for a child that runs here.
+    public boolean belongsOnNewcomer(Entry entry) {
+        Set<NodeName> newcomers = peers.newcomers().peers();
+        return !newcomers.isEmpty()
+                && elsewhere(entry.spec(), Set.of()).filter(newcomers::contains).isPresent();
     }
 
     /// Whether the hook allows a take-over; `false` if it throws.
@@ -216,6 +231,12 @@ public final class Placer {
             candidates.add(candidate(name));
         }
         return Collections.unmodifiableList(candidates);
+    }
+
+    private static List<Candidate> except(List<Candidate> candidates, Predicate<NodeName> isExcluded) {
+        return candidates.stream()
+                .filter(candidate -> !isExcluded.test(candidate.node()))
+                .toList();
     }
 
     private List<String> resources(ChildSpec spec) {

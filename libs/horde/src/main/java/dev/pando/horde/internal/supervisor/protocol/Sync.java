@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor.protocol;
 
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
@@ -27,6 +28,9 @@ public sealed interface Sync {
     /// @param leaving whether the node is draining and accepts no more children
     /// @param scope empty without a scope, and from release 0.2 or earlier
     /// @param build empty from release 0.5 or earlier. A server introduces itself again when this changes
+    /// @param peers the nodes whose servers the sender has met; empty from release 0.7 or earlier
+    /// @param isNewcomer whether the sender awaits its first quorum, or has yet to meet other servers. It
+    ///     introduces itself again when that ends
     @WireName("dev.pando.horde.Sync$Introduction")
     record Introduction(
             Pid server,
@@ -34,7 +38,9 @@ public sealed interface Sync {
             List<String> resources,
             boolean leaving,
             Optional<Scope> scope,
-            Optional<WorkerBuild> build)
+            Optional<WorkerBuild> build,
+            Optional<List<NodeName>> peers,
+            boolean isNewcomer)
             implements Sync {}
 
     /// The sender's node is draining and accepts no more children.

@@ -200,13 +200,15 @@ public final class Arrivals {
     /// Postpones a peer's request for a new worker while this node is meeting the rest of its cluster. Those
     /// nodes cannot choose it yet, and may start the worker elsewhere.
     ///
+    /// @param mustDelegate whether this node has no quorum
     /// @return whether the request will arrive again
-    public boolean postpones(SupervisorProtocol.Place request) {
+    public boolean postpones(SupervisorProtocol.Place request, boolean mustDelegate) {
         if (!peers.isJoining() || !isWanted.test(request.requester().node())) {
             return false;
         }
         refresh();
         boolean isMeeting = ClusterAccess.connections(cluster).hasOpenHandshakes()
+                || (mustDelegate && !peers.hasMetAll())
                 || awaited.values().stream().anyMatch(one -> now() - one.sinceNanos() < RECORDS_TIMEOUT.toNanos());
         if (isMeeting) {
             Self.sendAfter(POLL_INTERVAL, request);

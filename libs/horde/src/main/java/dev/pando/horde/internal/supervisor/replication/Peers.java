@@ -66,6 +66,7 @@ public final class Peers {
     private final Outbox outbox;
     private final Namesakes<Sync.Introduction> peerServers;
     private final PeerLabels labels;
+    private final Newcomers newcomers;
     /// The claims whose children the peers must not see running yet; see [#withhold].
     private final Set<Token> withheld = new HashSet<>();
 
@@ -111,6 +112,7 @@ public final class Peers {
         this.listsAllChildren = listsAllChildren;
         this.outbox = outbox;
         this.labels = new PeerLabels(cluster, delayedLabels);
+        this.newcomers = new Newcomers(node.name());
         this.since = node.hybridClock().nextAfter(node.hybridClock().highest());
         this.ours = node.resources().types();
         this.awaitedUntilNanos = node.host().clock().nanos() + SYNC_TIMEOUT.toNanos();
@@ -119,8 +121,15 @@ public final class Peers {
     }
 
     private Cast introduction() {
-        return new SupervisorProtocol.Synced(
-                new Sync.Introduction(Self.pid(), since, ours, leaving, scope, builds.announcement()));
+        return new SupervisorProtocol.Synced(new Sync.Introduction(
+                Self.pid(),
+                since,
+                ours,
+                leaving,
+                scope,
+                builds.announcement(),
+                Optional.of(servers().stream().map(Pid::node).toList()),
+                newcomers.includesSelf()));
     }
 
     /// Whether an introduction comes from a peer, as opposed to one of the [OtherScopes].
@@ -138,6 +147,14 @@ public final class Peers {
         if (builds.takeChange()) {
             servers().stream().filter(this::comparesTypes).forEach(this::introduceTo);
         }
+    }
+
+    /// Notifies the peers that this server is no longer one of the [Newcomers].
+    public void announceEstablished() {
+        newcomers.markSelfEstablished();
+        peerServers.all().stream()
+                .filter(peer -> peer.introduction().peers().isPresent())
+                .forEach(peer -> introduceTo(peer.server()));
     }
 
     public boolean comparesTypes(Pid server) {
@@ -268,6 +285,11 @@ public final class Peers {
         return firstMetNanos.isPresent() && !isJoining() && isInformed();
     }
 
+    /// Whether this server has met all servers that its peers have named, or no longer expects to.
+    public boolean hasMetAll() {
+        return firstMetNanos.isPresent() && !(isJoining() && newcomers.hasUnmetPeers());
+    }
+
     public boolean isJoining() {
         return firstMetNanos.isPresent()
                 && node.host().clock().nanos() - firstMetNanos.getAsLong() < JOIN_TIME.toNanos();
@@ -289,6 +311,7 @@ public final class Peers {
     /// Notes that a peer has sent all its records.
     public void completeSync(Pid server) {
         if (knows(server)) {
+            newcomers.markMet(server.node());
             expectNothingFrom(server.node());
         }
     }
@@ -312,6 +335,7 @@ public final class Peers {
         }
         able.clear();
         labels.add(server);
+        newcomers.add(introduction);
         firstMetNanos = OptionalLong.of(firstMetNanos.orElse(node.host().clock().nanos()));
         if (isJoining()) {
             metWhileJoining.add(server.node());
@@ -355,6 +379,7 @@ public final class Peers {
             labels.markDeparted(lost.server().node());
         }
         labels.forget(lost.server());
+        newcomers.forget(lost.server().node());
         outbox.forget(lost.server());
         lastResorts.remove(lost.server());
         able.clear();
@@ -383,6 +408,10 @@ public final class Peers {
 
     public PeerLabels labels() {
         return labels;
+    }
+
+    public Newcomers newcomers() {
+        return newcomers;
     }
 
     public int count() {

@@ -4,6 +4,7 @@
 /// - [RecordStore]: changes records and publishes the changes
 /// - [Peers], [InitialSync]: the servers on other nodes, which get all records first and then the changes
 /// - [Arrivals]: holds first starts back until a new node has sent its records
+/// - [Newcomers]: the servers that are too new to be given children
 /// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them
 /// - [Outbox], [Refusal]: send messages in order and in batches, and the reason for a refusal
 /// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
