@@ -110,7 +110,7 @@ final class Circumstances {
     double moveMillis() {
         double mailbox = Math.min(MAILBOX_WAIT_MILLIS, 100 * handlerMillis);
         double replies = Math.max(
-                plan.has(Option.LINKED_REPLY) ? plan.get(Option.LINKED_REPLY) + MAILBOX_WAIT_MILLIS : 0,
+                plan.has(Option.LINKED_REPLY) ? linkedWorkMillis() : 0,
                 plan.has(Option.LONG_POLLS)
                         ? Math.max(MAILBOX_WAIT_MILLIS, plan.get(Option.DRAIN, DRAIN_MILLIS) / 4.0)
                         : 0);
@@ -122,6 +122,12 @@ final class Circumstances {
                 + 2 * plan.get(Option.START)
                 + plan.get(Option.TERMINATE)
                 + SLACK_MILLIS;
+    }
+
+    /// A worker accepts further linked work until the first has ended.
+    private double linkedWorkMillis() {
+        int once = plan.get(Option.LINKED_REPLY);
+        return Math.max(once + MAILBOX_WAIT_MILLIS, Math.min(2 * once, 0.75 * plan.get(Option.DRAIN, DRAIN_MILLIS)));
     }
 
     private Stop stopAfter(Reached signal) {

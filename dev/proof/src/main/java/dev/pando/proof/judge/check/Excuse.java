@@ -16,7 +16,6 @@ public enum Excuse {
     UNKNOWN_TO_PEERS("reference/guarantees.md", "A node that stops for good takes along what no peer has learned"),
     OVERLOAD("guide/distributed-workers.md", "A worker handles one message at a time"),
     DEFERRED_REPLY("guide/distributed-workers.md", "Poll again with a new request."),
-    LONG_LINKED_WORK("guide/distributed-workers.md", "Work that takes over half of the 15 s can be accepted too late"),
     PASSIVATION("guide/distributed-workers.md", "The state ends with the worker"),
     UNDELIVERED_CASTS("reference/lifecycle.md", "An error in the log counts those that are dropped."),
     IN_FLIGHT("guide/distributed-workers.md", "It can miss one that is still on the network when its old node exits.");

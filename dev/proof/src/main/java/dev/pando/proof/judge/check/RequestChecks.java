@@ -144,10 +144,9 @@ final class RequestChecks {
         Sent call = failed.call();
         Span time = Span.at(call).widen(0, call.timeout());
         if (failed.failure() == Failure.OTHER && failed.millis() < time.to() - Circumstances.SLACK_MILLIS) {
-            double wait = 0.75 * circumstances.drainMillis();
-            return Excuse.DEFERRED_REPLY
-                    .when(plan.has(Option.LINKED_REPLY) && circumstances.moveMillis() > wait)
-                    .or(() -> Excuse.LONG_LINKED_WORK.when(plan.get(Option.LINKED_REPLY) > wait / 2));
+
+            return Excuse.DEFERRED_REPLY.when(
+                    plan.has(Option.LINKED_REPLY) && circumstances.moveMillis() > 0.75 * circumstances.drainMillis());
         }
         double idle = time.idleMillis(worker.all(Busy.class).filter(busy -> busy.write() != call.write()));
         return Excuse.OVERLOAD.when(

@@ -4,6 +4,7 @@ import static dev.pando.proof.judge.check.Circumstances.SLACK_MILLIS;
 
 import dev.pando.proof.judge.check.Circumstances.Fault;
 import dev.pando.proof.judge.history.Event;
+import dev.pando.proof.judge.history.Event.Busy;
 import dev.pando.proof.judge.history.Event.Collected;
 import dev.pando.proof.judge.history.Event.Confirmed;
 import dev.pando.proof.judge.history.Event.Effect;
@@ -190,7 +191,15 @@ final class WriteChecks {
     }
 
     private Optional<Excuse> slowTerminate() {
-        return Excuse.SLOW_TERMINATE.when(circumstances.moveMillis() > Circumstances.CHILD_SHUTDOWN_MILLIS);
+        boolean isCollectorKilled = plan.has(Option.COLLECTS)
+                && !plan.has(Option.SAVES)
+                && circumstances
+                        .history
+                        .all(Busy.class)
+                        .anyMatch(busy -> busy.worker().isEmpty()
+                                && Math.abs(busy.until() - busy.millis() - Circumstances.CHILD_SHUTDOWN_MILLIS) < 1);
+        return Excuse.SLOW_TERMINATE.when(
+                isCollectorKilled || circumstances.moveMillis() > Circumstances.CHILD_SHUTDOWN_MILLIS);
     }
 
     private boolean isOutdated(Saved saved) {

@@ -196,8 +196,11 @@ final class Tree {
             for (Child child : supervisor.children()) {
                 if (child.owner().equals(instance.node.name())) {
                     // The judge finds the writes that a failed read has cost.
-                    child.pid().ifPresent(pid -> Clients.attempt(() -> collect(child.id(), pid)));
-                    world.record(new Busy(begun, "", world.now(), 0));
+                    try {
+                        child.pid().ifPresent(pid -> Clients.attempt(() -> collect(child.id(), pid)));
+                    } finally {
+                        world.record(new Busy(begun, "", world.now(), 0));
+                    }
                 }
             }
         }
