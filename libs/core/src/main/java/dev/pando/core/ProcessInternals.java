@@ -200,9 +200,18 @@ final class ProcessInternals extends ProcessAccess {
     }
 
     @Override
-    public boolean hasHandledRequestWithId(Node node, Pid server) {
-        LocalProcess process = node.here(server);
-        return process != null && process.loop() instanceof GenServerLoop<?, ?> loop && loop.hasHandledRequestWithId;
+    public List<Pid> supervisionTree(Node node, Pid root) {
+        List<Pid> tree = new ArrayList<>(List.of(root));
+        LocalProcess process = node.here(root);
+        if (process != null && process.behaviour instanceof Supervisor) {
+            for (Pid linked : process.relations().links()) {
+                LocalProcess child = node.here(linked);
+                if (child != null && child.isParent(root)) {
+                    tree.addAll(supervisionTree(node, linked));
+                }
+            }
+        }
+        return tree;
     }
 
     @Override

@@ -336,7 +336,11 @@ public final class DistributedSupervisor implements Supervisable {
     }
 
     private Optional<Pid> running(String id) {
-        return lookup(id).filter(pid -> !directory.mayEnd(pid));
+        Optional<Pid> known = lookup(id).filter(pid -> !directory.mayEnd(pid) && !directory.isArriving(id));
+        if (known.isPresent()) {
+            directory.markRequested(id);
+        }
+        return known;
     }
 
     /// As [#startOrGet(ChildSpec, Duration)], in the scope that has this value of the supervisor's label. For

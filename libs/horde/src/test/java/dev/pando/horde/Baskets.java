@@ -148,6 +148,10 @@ final class Baskets implements AutoCloseable {
                 .all();
     }
 
+    void addByPid(String node, String id, String item) {
+        on(node, baskets -> Self.call(baskets.lookup(id).orElseThrow(), new Add(List.of(item))));
+    }
+
     boolean move(String node, String id, String to) {
         return on(node, baskets -> baskets.move(id, NodeName.of(to), TIMEOUT));
     }

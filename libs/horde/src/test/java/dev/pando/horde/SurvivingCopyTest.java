@@ -59,7 +59,7 @@ class SurvivingCopyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"n2", "n3"})
-    void theSurvivorKeepsItsNameIfItMovesWhileTheLoserStillHoldsIt(String target) {
+    void theSurvivorKeepsItsNameIfItMovesWhileTheLoserExports(String target) {
         try (var baskets = new Baskets(3, ORDER, Merging::new)) {
             baskets.add("n1", "ada", "tea");
             baskets.isolate("n3");
@@ -74,6 +74,26 @@ class SurvivingCopyTest {
             baskets.runFor(10);
 
             assertThat(baskets.onlyCopy("ada").node().name()).isEqualTo(target);
+            assertThat(baskets.add("n1", "ada")).containsExactly("tea", Baskets.SLOW_EXPORT);
+        }
+    }
+
+    @Test
+    void theNameLeadsToTheSurvivorWhileTheLoserExports() {
+        try (var baskets = new Baskets(2, ORDER, Merging::new)) {
+            baskets.add("n1", "ada", "tea");
+            baskets.isolate("n2");
+            baskets.runFor(10);
+            baskets.add("n2", "ada", Baskets.SLOW_EXPORT);
+
+            baskets.nodes.heal();
+            assertThat(baskets.nodes.until(baskets.nodes::isWhole, TIMEOUT)).isTrue();
+            baskets.nodes.runFor(Duration.ofMillis(100));
+
+            Optional<Pid> named =
+                    baskets.on("n2", _ -> Self.resource(HordeRegistry.class).lookup("ada"));
+            assertThat(baskets.copies("ada")).hasSize(2).startsWith(named.orElseThrow());
+            baskets.runFor(5);
             assertThat(baskets.add("n1", "ada")).containsExactly("tea", Baskets.SLOW_EXPORT);
         }
     }
@@ -250,6 +270,40 @@ class SurvivingCopyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n2", "n3"})
+    void startOrGetOfTheFailoverCountsAsALaterStart(String caller) {
+        try (var baskets = new Baskets(3, ORDER, Plain::new)) {
+            baskets.add("n1", "ada", "ended");
+            baskets.isolate("n1");
+            assertThat(baskets.terminate("n1", "ada")).isTrue();
+            baskets.runFor(10);
+            baskets.on(caller, all -> all.startOrGet(ChildSpec.of("ada", new Plain("ada"))));
+            baskets.addByPid(caller, "ada", "new");
+            baskets.runFor(1);
+
+            baskets.heal();
+
+            assertThat(baskets.add("n1", "ada")).containsExactly("new");
+        }
+    }
+
+    @Test
+    void aFailoverThatWasOnlyLookedUpEndsAndStaysCounted() {
+        try (var baskets = new Baskets(3, ORDER, Merging::new)) {
+            baskets.add("n1", "ada");
+            baskets.isolate("n1");
+            assertThat(baskets.terminate("n1", "ada")).isTrue();
+            baskets.runFor(10);
+            baskets.addByPid("n3", "ada", "milk");
+
+            baskets.heal();
+
+            assertThat(baskets.copies("ada")).isEmpty();
+            assertThat(baskets.nodes.names()).map(baskets::reportedLosses).containsOnly(1L);
+        }
+    }
+
     @Test
     void aPassivationEndsNoFailover() {
         var options = SupervisorOptions.of(ORDER).passivateAfter(Duration.ofSeconds(20));
@@ -286,7 +340,7 @@ class SurvivingCopyTest {
             }
             baskets.add("n2", "ada", "new");
             // Unlike a router's request, this one would not start an ended worker.
-            baskets.on("n3", all -> Self.call(all.lookup("ada").orElseThrow(), new Baskets.Add(List.of("ended"))));
+            baskets.addByPid("n3", "ada", "ended");
 
             baskets.heal();
 
@@ -363,7 +417,7 @@ class SurvivingCopyTest {
     void theWritesOfATargetThatLosesItsQuorumAreMergedOrCounted(boolean merges) {
         try (var baskets = new Baskets(3, QUORUM, merges ? Merging::new : Plain::new)) {
             isolateTarget(baskets, owner -> owner.drain(TIMEOUT));
-            baskets.add("n2", "ada", "sugar");
+            baskets.addByPid("n2", "ada", "sugar");
             baskets.runFor(15);
             baskets.add("n3", "ada", "milk");
 
@@ -372,6 +426,27 @@ class SurvivingCopyTest {
             assertThat(baskets.add("n2", "ada"))
                     .isEqualTo(merges ? List.of("tea", "milk", "sugar") : List.of("tea", "milk"));
             assertThat(baskets.reportedLosses("n3")).isEqualTo(merges ? 0 : 1);
+        }
+    }
+
+    /// The crash drops the target's confirmation if that is still under way.
+    @Test
+    void aWriteAtATargetThatCrashesAtOnceIsCounted() {
+        try (var baskets = new Baskets(3, ORDER, Plain::new)) {
+            baskets.add("n1", "ada", "tea");
+            var owner = baskets.nodes.member("n1");
+            owner.node().spawn(() -> owner.app().move("ada", NodeName.of("n2"), TIMEOUT));
+            assertThat(baskets.nodes.until(() -> baskets.copies("ada").size() == 2, TIMEOUT))
+                    .isTrue();
+            baskets.nodes.simulation().slow("n2", "n1", Duration.ofMillis(200));
+
+            baskets.add("n2", "ada", "milk");
+            baskets.nodes.partition(List.of("n2"));
+            baskets.nodes.crash("n2");
+            baskets.runFor(10);
+
+            assertThat(baskets.add("n1", "ada")).doesNotContain("milk");
+            assertThat(baskets.reportedLosses("n1")).isOne();
         }
     }
 

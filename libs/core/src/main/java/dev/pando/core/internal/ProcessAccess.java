@@ -151,8 +151,8 @@ public abstract class ProcessAccess {
     /// Sends a notice to the distributed supervisor of a local process, and returns whether there is one.
     public abstract boolean report(Node node, WorkerNotice notice);
 
-    /// Whether a local server has handled a request with an id, as a router sends them.
-    public abstract boolean hasHandledRequestWithId(Node node, Pid server);
+    /// A local process, and all that it supervises, directly or not.
+    public abstract List<Pid> supervisionTree(Node node, Pid root);
 
     /// The `Down` signals in the mailbox of the calling process. They stay there.
     public abstract List<Down> waitingDowns();

@@ -143,7 +143,12 @@ public enum Feature {
     /// The node takes over the kept replies of a worker without `Handoff`, and the replies that outlive a move.
     ///
     /// @since 0.8
-    MOVED_REPLIES;
+    MOVED_REPLIES,
+
+    /// The node's distributed supervisors let a failover count as a first start when a peer's caller asks for it.
+    ///
+    /// @since 0.8
+    RENEWED_FAILOVERS;
 
     private static final Set<Feature> ALL = Collections.unmodifiableSet(EnumSet.allOf(Feature.class));
 

@@ -17,6 +17,8 @@ final class Grant extends LogEntry {
     private volatile boolean ended;
     /// Whether listeners were notified that the name is registered.
     boolean announced;
+    /// See [Superseded].
+    boolean superseded;
 
     Grant(NameLog log, Object key, Pid pid, Object value, long stamp, long version, long worker) {
         super(key, stamp, version);
@@ -30,6 +32,7 @@ final class Grant extends LogEntry {
     Grant with(Object newValue, long newVersion) {
         Grant changed = new Grant(log, key, pid, newValue, stamp, newVersion, worker);
         changed.ended = ended;
+        changed.superseded = superseded;
         changed.succeed(this);
         return changed;
     }

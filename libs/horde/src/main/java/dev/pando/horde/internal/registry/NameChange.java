@@ -32,7 +32,7 @@ sealed interface NameChange {
     /// The registration has lost a conflict. The change includes its value, because the winner's node has to merge
     /// that value and may never have seen it.
     @WireName("dev.pando.horde.NameChange$Lost")
-    record Lost(Payload key, long stamp, long version, long serial, Payload value) implements Ended {}
+    record Lost(Payload key, long stamp, long version, long serial, Payload value, long worker) implements Ended {}
 
     static NameChange of(LogEntry entry) {
         Payload key = new Payload(entry.key);
@@ -43,7 +43,13 @@ sealed interface NameChange {
                 Grant lost = tombstone.lost;
                 yield lost == null
                         ? new GivenUp(key, tombstone.stamp, tombstone.version)
-                        : new Lost(key, tombstone.stamp, tombstone.version, lost.pid.serial(), new Payload(lost.value));
+                        : new Lost(
+                                key,
+                                tombstone.stamp,
+                                tombstone.version,
+                                lost.pid.serial(),
+                                new Payload(lost.value),
+                                lost.worker);
             }
         };
     }

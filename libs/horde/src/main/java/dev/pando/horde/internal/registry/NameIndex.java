@@ -29,6 +29,11 @@ interface NameIndex {
     /// Adds a registration. Returns the outcome if it conflicts with other registrations.
     Optional<Contest> add(Grant grant);
 
+    /// Decides the conflict about a key anew, if there is one.
+    default Optional<Contest> decide(Object key) {
+        return Optional.empty();
+    }
+
     /// Removes a registration, if it is there.
     void remove(Grant grant);
 

@@ -4,7 +4,6 @@ import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.internal.WireAccess.Unreadable;
 import dev.pando.core.wire.Payload;
-import dev.pando.horde.internal.WorkerIds;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated state of a registry on one node, as a state machine without processes, messages or time: the log
@@ -153,7 +153,7 @@ final class NameTable {
             index.remove(grant);
             return Optional.empty();
         }
-        NameTombstone tombstone = own.end(grant);
+        NameTombstone tombstone = grant.superseded && index.merges() ? own.lose(grant) : own.end(grant);
         index.remove(grant);
         return Optional.of(tombstone);
     }
@@ -165,6 +165,14 @@ final class NameTable {
         } else {
             end(grant);
         }
+    }
+
+    /// See [Superseded].
+    void supersede(Object key, Pid holder) {
+        Stream.concat(own(key).stream(), index.ending(key).stream())
+                .filter(grant -> grant.pid.equals(holder))
+                .forEach(grant -> grant.superseded = true);
+        index.decide(key).ifPresent(this::settle);
     }
 
     /// Gives a registration another value.
@@ -397,7 +405,7 @@ final class NameTable {
     }
 
     private static Grant grant(Copy copy, NameChange.Lost lost) {
-        return grant(copy, lost, lost.serial(), lost.value(), WorkerIds.NONE);
+        return grant(copy, lost, lost.serial(), lost.value(), lost.worker());
     }
 
     private static Grant grant(Copy copy, NameChange change, long serial, Payload value, long worker) {
@@ -414,7 +422,9 @@ final class NameTable {
     /// Merges the value of a losing registration into the local winner. This node may not have seen the conflict:
     /// the loser's node can remove its registration before it has replicated it.
     private void merge(Grant loser) {
-        own(loser.key).stream().filter(mine -> index.beats(mine, loser)).forEach(mine -> outcome.kept(mine, loser));
+        own(loser.key).stream()
+                .filter(mine -> mine.isCopyOf(loser) || index.beats(mine, loser))
+                .forEach(mine -> outcome.kept(mine, loser));
     }
 
     private @Nullable Grant find(Copy copy, NameChange change) {

@@ -297,12 +297,21 @@ final class RegistryState implements NameTable.Outcome {
 
     // ---- conflicts
 
+    void supersede(Object key, Pid holder) {
+        table.supersede(key, holder);
+    }
+
     /// Sends the losing process one exit signal, and kills it if it does not end. The steps before the signal must
     /// not throw even if this server is killed meanwhile. Otherwise a process could lose its name without being
     /// notified.
     @Override
     public void lost(Grant mine, Grant winner) {
         revoke(mine);
+        if (mine.superseded) {
+            // Its supervisor ends it, once it has its state.
+            scheduleFlush();
+            return;
+        }
         node.exit(mine.pid, new ExitReason.NameConflict(new Payload(mine.key), winner.pid));
         events.add(
                 Level.INFO,

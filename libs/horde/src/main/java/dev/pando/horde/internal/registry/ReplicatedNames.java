@@ -296,6 +296,7 @@ public abstract sealed class ReplicatedNames permits UniqueNames, DuplicateNames
                     case Down down -> state.down(down);
                     case NodeUp up -> state.nodeUp(up);
                     case HolderExited(Grant grant) -> state.ended(grant);
+                    case Superseded(Object key, Pid holder) -> state.supersede(key, holder);
                     case Notice _, Exit _, Initialized _ -> {}
                 }
             });

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// callers find.
 ///
 /// The policy does not choose between copies of one worker, because their supervisor may choose the other one, and
-/// needs the loser's state. Each copy holds the name on its own node until the supervisor ends it.
+/// needs the loser's state. Each copy holds the name on its own node until it is [Superseded].
 final class UniqueIndex implements NameIndex {
 
     private static final Logger log = LoggerFactory.getLogger(HordeRegistry.class);
@@ -71,10 +71,18 @@ final class UniqueIndex implements NameIndex {
         }
         claims.add(grant);
         claims.sort(Comparator.comparing(Grant::token));
-        List<Grant> all = claims;
-        return settle(grant.key, claims)
-                .map(winner -> new Contest(
-                        winner, all.stream().filter(claim -> claim != winner).toList()));
+        return decide(grant.key);
+    }
+
+    @Override
+    public Optional<Contest> decide(Object key) {
+        List<Grant> claims = contested.get(key);
+        return claims == null
+                ? Optional.empty()
+                : settle(key, claims)
+                        .map(winner -> new Contest(
+                                winner,
+                                claims.stream().filter(claim -> claim != winner).toList()));
     }
 
     @Override
@@ -131,15 +139,18 @@ final class UniqueIndex implements NameIndex {
             contested.remove(key);
         }
         Optional<Grant> winner = claims.stream()
-                .filter(claim -> !claim.hasEnded() && !hasLocalCopy(claim, claims))
+                .filter(claim -> !claim.hasEnded() && !yieldsToCopy(claim, claims))
                 .reduce(this::stays);
         claims.stream().filter(claim -> winner.filter(claim::equals).isEmpty()).forEach(this::unregistered);
         winner.ifPresent(this::put);
         return winner;
     }
 
-    private static boolean hasLocalCopy(Grant claim, List<Grant> claims) {
-        return claims.stream().anyMatch(own -> own.log.isOwn && !own.hasEnded() && own.isCopyOf(claim));
+    private static boolean yieldsToCopy(Grant claim, List<Grant> claims) {
+        return claims.stream()
+                .anyMatch(copy -> copy.isCopyOf(claim)
+                        && !copy.hasEnded()
+                        && (claim.superseded || (copy.log.isOwn && !copy.superseded)));
     }
 
     /// Adds a registration, and then rechecks it. If the process exits concurrently, either the process or this

@@ -26,10 +26,14 @@ public final class UniqueNames extends ReplicatedNames {
 
     /// @param registry the public registry object
     public UniqueNames(Cluster cluster, String name, ConflictPolicy policy, Registry registry) {
-        super(cluster, name, new Name("pando.registry." + name));
+        super(cluster, name, serverOf(name));
         this.registry = registry;
         this.policy = policy;
         this.index = new UniqueIndex(policy, watch());
+    }
+
+    static Name serverOf(String registry) {
+        return new Name("pando.registry." + registry);
     }
 
     public Registration register(Object key, Pid pid, Object value) {

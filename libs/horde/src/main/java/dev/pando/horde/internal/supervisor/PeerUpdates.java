@@ -246,7 +246,7 @@ final class PeerUpdates {
         if (!adoptions.isOpen(mine.key())) {
             suspendedStates.surrender(mine, winner);
         }
-        process.ifPresent(pid -> names.addPredecessor(mine.id(), pid));
+        process.ifPresent(pid -> names.supersede(mine.id(), pid));
         children.forgetLoser(mine);
         records.giveUp(mine);
         process.ifPresent(pid -> losers.add(mine, pid, winner, merged, moves.taken(mine.key())));
@@ -256,6 +256,9 @@ final class PeerUpdates {
     void applyTombstone(Tombstone tombstone) {
         records.merge(tombstone).ifPresent(change -> {
             change.before().filter(records::isMine).ifPresent(mine -> {
+                if (mine.isHandoff() && mine.serves()) {
+                    lostStates.logEnded(mine.id());
+                }
                 children.stopTerminated(mine);
                 moves.drop(mine.key());
             });

@@ -21,6 +21,7 @@ import dev.pando.horde.internal.supervisor.quorum.Guard;
 import dev.pando.horde.internal.supervisor.replication.Arrivals;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import dev.pando.horde.internal.supervisor.replication.Renewals;
 import java.util.Optional;
 
 /// Admits the requests to start, terminate or move a child: answers those that need no work, and passes the others
@@ -36,6 +37,7 @@ final class Requests {
     private final Guard guard;
     private final StartRouter router;
     private final Arrivals arrivals;
+    private final Renewals renewals;
 
     Requests(
             Node node,
@@ -46,7 +48,8 @@ final class Requests {
             LocalChildren children,
             Guard guard,
             StartRouter router,
-            Arrivals arrivals) {
+            Arrivals arrivals,
+            Renewals renewals) {
         this.node = node;
         this.specs = specs;
         this.peers = peers;
@@ -56,6 +59,7 @@ final class Requests {
         this.guard = guard;
         this.router = router;
         this.arrivals = arrivals;
+        this.renewals = renewals;
     }
 
     void ensure(SupervisorProtocol.Ensure ensure) {
@@ -71,6 +75,9 @@ final class Requests {
     private void ensure(ChildSpec spec, From<Ensured> from, long deadlineNanos) {
         Optional<Pid> running = records.running(new Payload(spec.id()));
         Optional<ExitReason> refusal = guard.refusal();
+        if (refusal.isEmpty()) {
+            renewals.renew(spec.id());
+        }
         if (running.isPresent()) {
             from.reply(new Ensured.Runs(running.get(), false));
         } else if (refusal.isPresent()) {

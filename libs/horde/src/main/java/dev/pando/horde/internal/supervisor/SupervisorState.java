@@ -69,6 +69,7 @@ import dev.pando.horde.internal.supervisor.replication.OtherScopes;
 import dev.pando.horde.internal.supervisor.replication.Outbox;
 import dev.pando.horde.internal.supervisor.replication.Peers;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
+import dev.pando.horde.internal.supervisor.replication.Renewals;
 import dev.pando.horde.internal.supervisor.replication.Replica;
 import java.time.Duration;
 import java.util.List;
@@ -100,6 +101,7 @@ final class SupervisorState {
     private final Peers peers;
     private final OtherScopes otherScopes;
     private final RecordStore records;
+    private final Renewals renewals;
     private final GroupedLog eventLog;
     private final LostStates lostStates;
     private final Placer placer;
@@ -165,6 +167,7 @@ final class SupervisorState {
                 ? new QuorumGuard(quorum.get(), cluster, peers, replica, takeOvers.orElseThrow())
                 : Guard.NONE;
         this.records = new RecordStore(node, replica, peers, directory, guard.isVoter());
+        this.renewals = new Renewals(node, directory, records, peers);
         this.eventLog = new GroupedLog(
                 log,
                 node,
@@ -237,7 +240,7 @@ final class SupervisorState {
 
         this.startup =
                 new Startup(node, directory, peers, otherScopes, lostStates, arrivals, SupervisorState::scheduleTick);
-        this.requests = new Requests(node, specs, peers, records, moves, children, guard, router, arrivals);
+        this.requests = new Requests(node, specs, peers, records, moves, children, guard, router, arrivals, renewals);
         this.signals = new ChildSignals(
                 records, idle, paused, merges, losers, moves, children, suspendedStates, guard, updates);
         this.moveOutcomes = new MoveOutcomes(peers, records, placer, children, router, updates);
@@ -297,6 +300,7 @@ final class SupervisorState {
                 updates.completeStart(updates.fromOwner(entry), started);
             case SupervisorProtocol.NotPlaced(String id, ExitReason reason) ->
                 pending.refuse(id, paused.retriable(id, reason));
+            case SupervisorProtocol.Renew(List<String> ids) -> ids.forEach(renewals::renew);
             case SupervisorProtocol.AskAgain(String id) -> router.askAgain(id);
             case SupervisorProtocol.Leave leave -> {
                 rebalancer.stop();
@@ -460,7 +464,7 @@ final class SupervisorState {
         pending.expire(node.host().clock().nanos());
         arrivals.release();
         records.askOverdue();
-        records.renewRequested();
+        renewals.tick();
         restores.tick();
         deployCheck.evaluate();
         rebalancer.setHalted(directory.readiness().halt().isPresent());

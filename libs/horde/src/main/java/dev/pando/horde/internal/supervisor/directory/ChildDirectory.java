@@ -32,6 +32,10 @@ public final class ChildDirectory {
     private final ConcurrentMap<String, Entry> entries = new ConcurrentHashMap<>();
     /// Children of this node that have been asked to passivate, and have not refused.
     private final Set<Pid> mayEnd = ConcurrentHashMap.newKeySet();
+    /// Children that have moved to this node, which their former owners may not know yet.
+    private final Set<String> arriving = ConcurrentHashMap.newKeySet();
+    /// See [dev.pando.horde.internal.supervisor.replication.Renewals].
+    private final Set<String> requested = ConcurrentHashMap.newKeySet();
 
     /// Since when the server has seen each connected node.
     private final Map<NodeName, Long> connectedNanos = new ConcurrentHashMap<>();
@@ -170,6 +174,32 @@ public final class ChildDirectory {
         }
     }
 
+    public boolean isArriving(String id) {
+        return arriving.contains(id);
+    }
+
+    public void setArriving(String id, boolean is) {
+        if (is) {
+            arriving.add(id);
+        } else {
+            arriving.remove(id);
+        }
+    }
+
+    /// Notes a caller's request, if the worker has failed over or is about to. Any thread may call it.
+    public void markRequested(String id) {
+        Entry entry = entries.get(id);
+        if (entry != null && (entry.predatesItsFailover() || entry.yields()) && hasWorkers) {
+            requested.add(id);
+        }
+    }
+
+    public List<String> takeRequested() {
+        List<String> ids = List.copyOf(requested);
+        ids.forEach(requested::remove);
+        return ids;
+    }
+
     /// How a child came to its node.
     public Optional<Arrival> arrival(String id) {
         return get(id).map(Entry::arrival);
@@ -219,6 +249,8 @@ public final class ChildDirectory {
         load = new SupervisorAccess.Load(0, 0, Duration.ZERO);
         entries.clear();
         mayEnd.clear();
+        arriving.clear();
+        requested.clear();
         outages.clear();
     }
 }

@@ -12,6 +12,7 @@ import dev.pando.core.Via;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.internal.registry.Superseded;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +61,12 @@ public final class ChildNames {
     /// Notes a process of the child that is about to end.
     public void addPredecessor(String id, Pid pid) {
         copies.put(new Copy(id, pid), expiry());
+    }
+
+    /// Notes a local copy of the child that is about to end, and lets any other copy have its names.
+    public void supersede(String id, Pid pid) {
+        addPredecessor(id, pid);
+        Superseded.report(node, pid);
     }
 
     /// Notes the suspended process whose state the child starts with.

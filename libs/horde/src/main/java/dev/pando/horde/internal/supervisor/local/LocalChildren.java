@@ -321,7 +321,11 @@ public final class LocalChildren {
         local.merged = List.of();
         Entry started = local.stateOrigin.map(entry::withStateOrigin).orElse(entry);
         local.stateOrigin = Optional.empty();
-        Entry running = records.change(started, new LocalState.Running(pid));
+        Token claim = entry.claim().token();
+        Entry running = adoptions
+                .resumableClaim(key)
+                .map(former -> records.runAfterMove(started, pid, former, () -> reveal(key, claim)))
+                .orElseGet(() -> records.change(started, new LocalState.Running(pid)));
         adoptions.confirm(running);
         idle.watch(key, pid);
         answer(running);
@@ -711,7 +715,7 @@ public final class LocalChildren {
         }
         process.ifPresent(pid -> {
             release(pid);
-            names.addPredecessor(mine.id(), pid);
+            names.supersede(mine.id(), pid);
             ConflictLosers.end(pid, ExitReason.shutdown(), mine.spec().shutdown());
         });
     }

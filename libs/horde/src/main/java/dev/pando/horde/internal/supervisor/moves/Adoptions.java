@@ -187,6 +187,13 @@ public final class Adoptions {
         return open.containsKey(key);
     }
 
+    /// The claim of the reachable node that would resume a child with its state if this node were lost now.
+    public Optional<Claim> resumableClaim(Payload key) {
+        return Optional.ofNullable(open.get(key))
+                .filter(adoption -> adoption.hasState() && peers.knows(adoption.from()))
+                .map(adoption -> adoption.former().claim());
+    }
+
     /// Removes and returns the pending adoption of a child.
     public Optional<Adoption> take(Payload key) {
         return Optional.ofNullable(open.remove(key));

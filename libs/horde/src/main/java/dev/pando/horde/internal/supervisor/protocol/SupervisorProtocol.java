@@ -222,6 +222,11 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$BrokenKind")
     record BrokenKind(String kind, List<Owner> restorers, NodeName on) implements SupervisorProtocol, Cast {}
 
+    /// Callers have asked for these failovers, see [Entry#renewed].
+    @Requires(Feature.RENEWED_FAILOVERS)
+    @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$Renew")
+    record Renew(List<String> ids) implements SupervisorProtocol, Cast {}
+
     /// A halted peer asks for a child, to try its `restore` again.
     @Requires(Feature.COMPLETE_MOVES)
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$RetryRestore")

@@ -103,6 +103,15 @@ public final class LostStates {
         }
     }
 
+    /// Logs a state that the end of another copy drops. The failover between the two has counted it.
+    public void logEnded(String child) {
+        eventLog.add(
+                Level.WARN,
+                "ends its own copy, and drops the state, of",
+                child,
+                "the worker has ended on a node that was unreachable");
+    }
+
     /// Logs a state that a move drops. The target counts it.
     public void logDropped(String child, ExitReason reason) {
         eventLog.add(

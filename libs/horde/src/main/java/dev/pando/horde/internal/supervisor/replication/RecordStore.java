@@ -7,7 +7,6 @@ import dev.pando.core.Node;
 import dev.pando.core.Pid;
 import dev.pando.core.Self;
 import dev.pando.core.Token;
-import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.Child;
 import dev.pando.horde.ChildState;
@@ -21,11 +20,9 @@ import dev.pando.horde.internal.supervisor.protocol.Tombstone;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,8 +48,8 @@ public final class RecordStore {
     private final ReplicationAcks acks;
     /// The states that a record does not distinguish.
     private final Map<Payload, LocalState.Stopping> stopping = new HashMap<>();
-    /// The local workers that have failed over, and that no router has asked for since.
-    private final Set<Payload> unrequested = new LinkedHashSet<>();
+    /// The former claims of the children that have just moved here, see [#runAfterMove].
+    private final Map<Payload, Claim> formerClaims = new HashMap<>();
     /// Whether a [SupervisorProtocol.Flush] is scheduled.
     private boolean flushing;
 
@@ -183,18 +180,6 @@ public final class RecordStore {
         replica.put(get(key).filter(Entry::yields).map(claimed::succeeding).orElse(claimed));
     }
 
-    /// Lets each failover that has served a router count as a start, so that no earlier end drops its writes.
-    /// Had this node known of such an end, the request would have started the worker again. Called every second.
-    public void renewRequested() {
-        for (Payload key : List.copyOf(unrequested)) {
-            mine(key)
-                    .filter(entry -> entry.state() == ChildState.RUNNING
-                            && ProcessAccess.get()
-                                    .hasHandledRequestWithId(node, entry.pid().orElseThrow()))
-                    .ifPresent(entry -> put(entry.renewed(node.hybridClock().nextAfter(entry.version()))));
-        }
-    }
-
     /// See [Claim#promoted].
     public void promote(Entry mine) {
         put(mine.promoted(node.hybridClock().nextAfter(mine.version())));
@@ -237,13 +222,29 @@ public final class RecordStore {
 
     private void putLocally(Entry entry) {
         replica.put(entry);
-        if (entry.predatesItsFailover() && directory.hasWorkers()) {
-            unrequested.add(entry.key());
-        } else {
-            unrequested.remove(entry.key());
-        }
+
         if (!entry.serves() || mayKnow(Self.pid(), entry)) {
             directory.put(entry);
+        }
+    }
+
+    /// Marks a child as running with the state of a former owner. Routers on this node wait until that owner has
+    /// given it up, or a witness has its record. If this node crashed earlier, the former copy would resume without
+    /// their writes, and no node would count that.
+    public Entry runAfterMove(Entry starting, Pid pid, Claim former, Runnable known) {
+        formerClaims.put(starting.key(), former);
+        directory.setArriving(starting.id(), true);
+        Entry running = change(starting, new LocalState.Running(pid));
+        acks.expect(running.claim().token(), peers.update(List.of(running), List.of()), () -> {
+            forgetFormerClaim(running);
+            known.run();
+        });
+        return running;
+    }
+
+    private void forgetFormerClaim(Entry entry) {
+        if (formerClaims.remove(entry.key()) != null) {
+            directory.setArriving(entry.id(), false);
         }
     }
 
@@ -363,6 +364,11 @@ public final class RecordStore {
             });
             applied.after().ifPresent(directory::put);
         });
+        Claim former = formerClaims.get(tombstone.key());
+        if (former != null && tombstone.covers(former)) {
+            mine(tombstone.key())
+                    .ifPresent(arrived -> acks.confirm(arrived.claim().token()));
+        }
         return change;
     }
 
@@ -476,7 +482,7 @@ public final class RecordStore {
     }
 
     private void forgetLocalData(Entry entry) {
-        unrequested.remove(entry.key());
+        forgetFormerClaim(entry);
         stopping.remove(entry.key());
         acks.drop(entry.claim().token());
         peers.release(entry.claim().token());

@@ -8,6 +8,7 @@
 /// - [OtherScopes]: the servers that are no peers, and whether this one may start children beside them
 /// - [Outbox], [Refusal]: send messages in order and in batches, and the reason for a refusal
 /// - [ReplicationAcks]: holds back answers until a second node has confirmed a decision
+/// - [Renewals]: keeps an earlier end from ending a failover that callers have asked for
 /// - [PeerLabels]: chooses the witnesses, the peers that are asked for that confirmation
 /// - [LocalState]: the state of a child of this node, and its legal transitions
 /// - [LostStates], [Loss]: count and log each lost state once, and replicate the counts
