@@ -40,6 +40,8 @@ final class Departure {
     private final AtomicBoolean isRecheckQueued = new AtomicBoolean();
     private volatile Stage stage = new Serving();
     private volatile @Nullable InitialWork initialWork;
+    /// Whether the server has handled the messages that came before its move began.
+    private boolean isPastMailbox;
 
     /// The callbacks that `init` has asked for, by continuations or by messages to the server itself.
     private record InitialWork(int mailboxEnd, long callbackBegunNanos) {}
@@ -86,6 +88,11 @@ final class Departure {
     }
 
     // ---- the wait
+
+    void receive(Suspend order) {
+        urgent.compareAndSet(order, null);
+        isPastMailbox |= !order.isUrgent();
+    }
 
     void afterHandling(Object item) {
         InitialWork work = initialWork;
@@ -265,6 +272,10 @@ final class Departure {
         return new PackedState(rest.state(), kept, rest.subscriber(), rest.broadcasts(), relays);
     }
 
+    boolean skipsRounds() {
+        return isClosed() && isPastMailbox;
+    }
+
     /// Keeps the next round of a loop, in case the move is cancelled.
     void postpone(Object round) {
         held.add(round);
@@ -289,6 +300,7 @@ final class Departure {
     /// Serves all calls again, if this is the move for which the server has stopped.
     void cancel(Ref move) {
         linkedWork.forgetWait();
+        isPastMailbox = false;
         urgent.updateAndGet(order -> order != null && order.id().equals(move) ? null : order);
         if (stage instanceof Waiting waiting && waiting.order.id().equals(move)) {
             cancelTimer();

@@ -170,7 +170,7 @@ final class GenServerLoop<M, S> implements Loop {
             case HandOver.Order order -> handOver(order, before);
             case Passivation.Order order -> passivate(order, before);
             case TimerMessage _
-            when transfer == null && departure != null && departure.isClosed() -> {
+            when transfer == null && departure != null && departure.skipsRounds() -> {
                 departure().postpone(item);
                 yield null;
             }
@@ -589,7 +589,7 @@ final class GenServerLoop<M, S> implements Loop {
 
     private void suspend(HandOver.Order.Suspend order, S current) {
         Departure leaving = departure();
-        leaving.urgent.compareAndSet(order, null);
+        leaving.receive(order);
         if (transfer == null && leaving.isClosed()) {
             return;
         }

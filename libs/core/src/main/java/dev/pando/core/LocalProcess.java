@@ -618,7 +618,7 @@ final class LocalProcess extends ProcessExecution {
         return ProcessTimer.every(this, interval, fromTimer(message));
     }
 
-    /// Whether a worker without [Handoff] continues a loop: it sends itself the type of message that it is handling.
+    /// Whether a worker without [Handoff] continues a loop: it sends itself the message that it is handling.
     boolean isNextRound(Dest to, Object message) {
         return shedsLoad
                 && loop instanceof GenServerLoop
@@ -626,9 +626,7 @@ final class LocalProcess extends ProcessExecution {
                 && current == null
                 && !(message instanceof Call)
                 && pid.equals(to)
-                && lastMessage()
-                        .filter(last -> last.getClass().isInstance(message))
-                        .isPresent();
+                && lastMessage().filter(message::equals).isPresent();
     }
 
     private Object fromTimer(Object message) {

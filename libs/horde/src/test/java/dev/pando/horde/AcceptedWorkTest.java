@@ -67,6 +67,8 @@ final class AcceptedWorkTest {
 
     record Click(int millis) implements Message, Cast {}
 
+    record Rows(int count) implements Message, Cast {}
+
     record Refresh() implements Message, Cast {}
 
     record Spin() implements Message, Cast {}
@@ -115,6 +117,12 @@ final class AcceptedWorkTest {
                 case Click(int millis) -> {
                     Self.sleep(ofMillis(millis));
                     Effects.add("click");
+                }
+                case Rows(int count)
+                when count > 1 -> Collections.nCopies(count, new Rows(1)).forEach(row -> Self.cast(Self.pid(), row));
+                case Rows _ -> {
+                    Self.sleep(ofMillis(100));
+                    Effects.add("row");
                 }
                 case Refresh refresh -> {
                     Self.sleep(ofSeconds(3));
@@ -182,6 +190,7 @@ final class AcceptedWorkTest {
     private final Simulation simulation = Simulation.of(1);
     private final List<String> effects = new ArrayList<>();
     private SupervisorOptions options = CounterNode.DEFAULTS;
+    private Duration shutdown = ChildSpec.SHUTDOWN;
     private int nodes;
 
     @AfterEach
@@ -419,6 +428,43 @@ final class AcceptedWorkTest {
     }
 
     @Test
+    void workThatAWorkerHasSplitIntoOwnMessagesIsFinished() {
+        Pod old = new Pod().start().with("plain");
+        new Pod().start();
+        old.cast("plain", new Rows(50));
+
+        old.shutDown();
+
+        assertThat(Collections.frequency(effects, "row")).isEqualTo(50);
+    }
+
+    @Test
+    void linkedWorkLeavesTerminateItsDeclaredTime() {
+        shutdown = ofSeconds(12);
+        Pod old = new Pod().start();
+        old.call("plain", new TrapExits());
+        var _ = new Pod().start().ask("plain", new Pay(Style.LINKED, 50_000));
+
+        assertThat(old.shutDown()).isBetween(ofSeconds(8), ofSeconds(9));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1500, 0", "5000, 3500"})
+    void aLongPollCostsAShortMoveNoTerminate(int timeoutMillis, int castMillis) {
+        Pod old = new Pod().start();
+        old.call("plain", new TrapExits());
+        Pod next = new Pod().start();
+        var _ = next.ask("plain", new Pay(Style.POLL, 0));
+
+        old.node.spawn(() -> old.accounts.move("plain", next.node.name(), ofMillis(timeoutMillis)));
+        simulation.runFor(ofMillis(timeoutMillis * 2L / 5));
+        old.cast("plain", new Click(castMillis));
+        simulation.runFor(ofMillis(castMillis + 800L));
+
+        assertThat(effects).containsExactly("init", "charge", "click", "terminate", "init");
+    }
+
+    @Test
     void aLaterTerminateThatHangsLeavesWorkersTimeToMove() {
         Pod old = new Pod().start(CounterNode.atStop(() -> Self.sleep(TIMEOUT)).shutdown(TIMEOUT));
         old.call("plain", new TrapExits());
@@ -524,13 +570,14 @@ final class AcceptedWorkTest {
                 "accounts",
                 options,
                 id -> ChildSpec.of(
-                        id,
-                        switch (id.replaceAll("\\d", "")) {
-                            case "plain" -> new Plain();
-                            case "blocking" -> new Eager(true);
-                            case "looping" -> new Eager(false);
-                            default -> new Moving();
-                        }));
+                                id,
+                                switch (id.replaceAll("\\d", "")) {
+                                    case "plain" -> new Plain();
+                                    case "blocking" -> new Eager(true);
+                                    case "looping" -> new Eager(false);
+                                    default -> new Moving();
+                                })
+                        .shutdown(shutdown));
     }
 
     private final class Pod {

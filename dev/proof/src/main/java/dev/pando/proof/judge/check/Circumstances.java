@@ -208,7 +208,19 @@ final class Circumstances {
 
     /// Anything that can fail a request, or end a worker inside its handler.
     Optional<Excuse> disruption(Span span) {
-        return fault(span).or(() -> minority(span)).or(() -> rushedStop(span)).or(() -> slowJoin(span));
+        return fault(span)
+                .or(() -> minority(span))
+                .or(() -> rushedStop(span))
+                .or(() -> slowJoin(span))
+                .or(() -> slowHandler(span));
+    }
+
+    private Optional<Excuse> slowHandler(Span span) {
+        return Excuse.SLOW_HANDLER.when(!plan.hasHandoff()
+                && moveMillis() > DRAIN_MILLIS
+                && history.all(Performed.class)
+                        .filter(done -> done.action().verb() == Verb.REDISTRIBUTE)
+                        .anyMatch(done -> Span.at(done).widen(0, moveMillis()).overlaps(span)));
     }
 
     Optional<Excuse> fault(Span span) {

@@ -9,6 +9,7 @@ public enum Excuse {
     LOSING_COPY("guide/distributed-workers.md", "one copy of a worker stays, and the states of the others are dropped"),
     NO_QUORUM("reference/guarantees.md", "A node that cannot reach a majority of the voters stops its workers"),
     DEADLINE("guide/distributed-workers.md", "if a handler outlasts the [shutdown]"),
+    SLOW_HANDLER("guide/distributed-workers.md", "or 20 s in `redistribute`, is interrupted"),
     SLOW_TERMINATE("guide/servers.md", "but never after a kill"),
     SLOW_MOVE("reference/configuration.md", "After it, the worker resumes where it was"),
     SLOW_JOIN("reference/lifecycle.md", "with a warning if a topology or one child takes 15 s"),

@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor.moves;
 
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Notice;
@@ -9,6 +10,7 @@ import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.Export;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.moves.Move.Phase;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.event.Level;
 
 /// Asks the children of [Moves] for their states. Confined to the server's process.
 ///
@@ -40,15 +43,23 @@ public final class Exports {
     private final MoveFlow flow;
     private final MoveWaits waits;
     private final Map<Payload, Move> open;
+    private final GroupedLog eventLog;
     private final Deque<Request> queued = new ArrayDeque<>();
 
     /// @param open a view of the moves that have begun
-    Exports(Node node, Moves.Context context, MoveFlow flow, MoveWaits waits, Map<Payload, Move> open) {
+    Exports(
+            Node node,
+            Moves.Context context,
+            MoveFlow flow,
+            MoveWaits waits,
+            Map<Payload, Move> open,
+            GroupedLog eventLog) {
         this.node = node;
         this.context = context;
         this.flow = flow;
         this.waits = waits;
         this.open = open;
+        this.eventLog = eventLog;
     }
 
     void ask(Move move) {
@@ -58,11 +69,12 @@ public final class Exports {
     }
 
     private Export terms(Move move) {
-        return waits.export(
-                move.turn,
-                move.begunNanos,
-                move.wish.deadlines(),
-                node.understands(move.target.node(), Feature.MOVED_REPLIES));
+        boolean stopsSlowly = !move.isHandoff
+                && move.shutdown.compareTo(ChildSpec.SHUTDOWN) > 0
+                && !ProcessAccess.get()
+                        .cleanupsIn(node, List.of(move.pid.orElseThrow()))
+                        .isEmpty();
+        return waits.export(move, stopsSlowly, node.understands(move.target.node(), Feature.MOVED_REPLIES));
     }
 
     /// A target of release 0.5 would handle an unanswered call again.
@@ -127,6 +139,13 @@ public final class Exports {
                 move.askedNanos - terms.repliesUntilNanos() < 0 ? terms.repliesUntilNanos() : terms.workUntilNanos();
         if (move.askedNanos - next < 0 && !move.waitEndNanos.equals(OptionalLong.of(next))) {
             move.waitEndNanos = OptionalLong.of(next);
+            if (waits.isStopping() && move.isHandoff && next != terms.repliesUntilNanos()) {
+                eventLog.add(
+                        Level.WARN,
+                        "still waits for the work of",
+                        move.id(),
+                        "a kill would lose its state. Keep SupervisorOptions.drain below the platform's grace period");
+            }
             Self.sendAfter(
                     Duration.ofNanos(Math.max(0, next - now())),
                     new SupervisorProtocol.SuspendAgain(move.id(), move.step));

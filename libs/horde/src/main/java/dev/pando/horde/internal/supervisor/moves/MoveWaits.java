@@ -33,6 +33,9 @@ public final class MoveWaits {
 
     private final Clock clock;
     private final long drainNanos;
+    /// The time for the handlers of a move for which nobody waits.
+    private final long handlerNanos;
+
     private boolean isStopping;
     private long quarterNanos;
     private long endNanos;
@@ -40,6 +43,7 @@ public final class MoveWaits {
     public MoveWaits(Clock clock, Duration drain, Duration defaultDrain) {
         this.clock = clock;
         this.drainNanos = nanos(drain.isZero() ? defaultDrain : drain);
+        this.handlerNanos = Math.max(drainNanos, nanos(defaultDrain));
         this.quarterNanos = drainNanos / 4;
         this.endNanos = clock.nanos() + Node.FOREVER.toNanos();
     }
@@ -66,6 +70,10 @@ public final class MoveWaits {
         return Duration.ofNanos(isStopping ? Math.max(0, left) : Math.max(0, Math.min(left, ofCaller)));
     }
 
+    boolean isStopping() {
+        return isStopping;
+    }
+
     /// After this time, a move that begins now overtakes its child's mailbox.
     Duration mailbox() {
         return Duration.ofNanos(Math.clamp(endNanos - clock.nanos(), 0, baseNanos()));
@@ -85,13 +93,23 @@ public final class MoveWaits {
                 clock.nanos() + Math.min(quarterNanos, 2 * quarterOfCaller),
                 clock.nanos() + 3 * quarterOfCaller,
                 clock.nanos()
-                        + timeout.map(time -> nanos(time) - nanos(time) / 10).orElse(drainNanos));
+                        + timeout.map(time -> nanos(time) - nanos(time) / 10).orElse(handlerNanos));
     }
 
-    Export export(Export.Turn turn, long begunNanos, Deadlines deadlines, boolean relaysReplies) {
-        long replies = Math.max(baseNanos(), deadlines.repliesNanos() - begunNanos);
-        long work = Math.clamp(deadlines.workNanos() - begunNanos, baseNanos(), 3 * quarterNanos);
-        return new Export(turn, capped(begunNanos + replies), capped(begunNanos + work), relaysReplies);
+    /// The terms on which a child exports.
+    ///
+    /// @param stopsSlowly whether its `terminate` may need the time of its linked work to save data
+    Export export(Move move, boolean stopsSlowly, boolean relaysReplies) {
+        Deadlines deadlines = move.wish.deadlines();
+        long begun = move.begunNanos;
+        long ofCaller = deadlines.handlerNanos() - begun;
+        long shortest = move.isHandoff || ofCaller <= 0 ? baseNanos() : Math.min(baseNanos(), ofCaller);
+        long replies = Math.max(shortest, deadlines.repliesNanos() - begun);
+        long work = Math.clamp(deadlines.workNanos() - begun, shortest, 3 * quarterNanos);
+        if (isStopping && stopsSlowly) {
+            work = Math.min(work, Math.max(replies, 4 * quarterNanos - nanos(move.shutdown)));
+        }
+        return new Export(move.turn, capped(begun + replies), capped(begun + work), relaysReplies);
     }
 
     private long baseNanos() {

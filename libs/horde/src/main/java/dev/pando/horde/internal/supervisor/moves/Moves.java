@@ -158,7 +158,7 @@ public final class Moves {
         this.queue = new MoveQueue(node.host().clock(), context, this::advance);
         this.waits = waits;
         this.offers = new Offers(node, context, states, outbox);
-        this.exports = new Exports(node, context, flow, waits, Collections.unmodifiableMap(open));
+        this.exports = new Exports(node, context, flow, waits, Collections.unmodifiableMap(open), eventLog);
         this.timeout = timeout;
         this.lostStates = lostStates;
         this.eventLog = eventLog;
@@ -414,7 +414,8 @@ public final class Moves {
                 move.id(),
                 "its handler has outlasted the time for its move, and may run again on another node. If it blocks"
                         + " on purpose, move that code into Self.spawnLink");
-        boolean hadItsTime = Duration.ofNanos(now() - move.begunNanos).compareTo(move.shutdown) >= 0;
+        boolean hadItsTime = move.waitEndNanos.isEmpty()
+                && Duration.ofNanos(now() - move.begunNanos).compareTo(move.shutdown) >= 0;
         if (hadItsTime) {
             Self.exit(pid, ExitReason.killed());
         } else {
