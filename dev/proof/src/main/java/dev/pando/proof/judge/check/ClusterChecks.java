@@ -133,8 +133,9 @@ final class ClusterChecks {
             if (node.members() != count || history.timeOf(node.instance(), Phase.READY) > node.millis()) {
                 harms.accept(Harm.of(Rule.NOT_CONVERGED, node));
             }
-            if (node.queued() > 0) {
-                harms.accept(Harm.of(Rule.QUEUED_MESSAGES, node, slowMove));
+            // The survey may meet one of the endless retries of a slow move.
+            if (node.queued() > 0 && slowMove.isEmpty()) {
+                harms.accept(Harm.of(Rule.QUEUED_MESSAGES, node));
             }
             if (node.misplaced() > 0) {
                 harms.accept(Harm.of(Rule.UNBALANCED, node, slowMove));

@@ -325,6 +325,9 @@ public final class Moves {
             case STOPPING -> stop(move);
             case ADOPTING -> send(leaving, move);
         }
+        if (move.mayInterrupt()) {
+            initialCallbackTime(move).ifPresent(time -> setOverdue(move, waits.forInitialWork(move, time)));
+        }
         return move;
     }
 
