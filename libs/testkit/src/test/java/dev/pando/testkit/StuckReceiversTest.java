@@ -81,12 +81,12 @@ final class StuckReceiversTest {
     }
 
     @Test
-    void processStaysSubscribedThroughABurstWhileItMakesProgress() {
+    void processStaysSubscribedThroughABurstWhileItMakesProgressUnlessItsLimitIsExplicit() {
         onOneNode(cluster -> {
-            Topic<String> topic =
-                    Topics.start(cluster).topic("chat", String.class).backlogMax(10);
+            Topic<String> topic = Topics.start(cluster).topic("chat", String.class);
             Subscription slow = topic.subscribe(Self.pid());
-            for (int i = 0; i < 100; i++) {
+            Subscription limited = topic.backlogMax(10_000).subscribe(Self.pid());
+            for (int i = 0; i < 10_100; i++) {
                 topic.publish("hello");
             }
 
@@ -95,6 +95,7 @@ final class StuckReceiversTest {
                 Self.receive(String.class);
             }
             assertThat(slow.isOpen()).isTrue();
+            assertThat(limited.isOpen()).isFalse();
 
             Self.sleep(Duration.ofSeconds(11));
             assertThat(slow.isOpen()).isFalse();

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The life cycle of a subscription.
 ///
-/// Lock order: [PresenceTable], [Subscribers], subscription. No lock is held while a subscriber or an action runs.
+/// Lock order: [PresenceTable], [Subscribers], subscription, [BacklogBudget]. No lock is held while
+/// a subscriber or an action runs.
 abstract sealed class AbstractSubscription implements Subscription permits CallbackSubscription, ProcessSubscription {
 
     final Broker broker;
@@ -38,17 +39,17 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
     /// Closes the subscription of a subscriber that is too slow.
     abstract void overflow();
 
-    /// Whether the backlog exceeds its limit now.
-    abstract boolean isBehind();
+    /// Brings its [BacklogLimit] up to date. The caller holds this subscription's lock.
+    abstract void updateBacklog();
 
-    /// A subscriber may stay behind for as long as this number keeps changing.
+    /// A subscriber may exceed the default limit for as long as this number keeps changing.
     abstract int progress();
 
     /// Runs the action for a gap, as [#offer] delivers a message.
     abstract void gap(Runnable action, List<Runnable> ready);
 
     /// Frees what the subscription holds, once it is closed.
-    abstract void release();
+    abstract void release(ExitReason reason);
 
     /// Sets what removes this subscription from its subscribers, after it was added there.
     final void attached(Consumer<AbstractSubscription> removal) {
@@ -116,7 +117,7 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
             actions = closeActions;
             closeActions = null;
         }
-        release();
+        release(reason);
         if (removal != null) {
             removal.accept(this);
         }

@@ -3,6 +3,7 @@ package dev.pando.cluster.topics;
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
 import java.time.Duration;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// The rule by which a subscriber is too slow, see [Topic#backlogMax]. The lock of the subscription guards it.
@@ -12,6 +13,7 @@ final class BacklogLimit {
     /// merely not been scheduled yet.
     private static final Duration BURST_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int DEFAULT_MESSAGES_MAX = 10_000;
     private static final int MEGABYTES_MAX = 64;
 
     /// Counted for each message besides its serialized size, so that tiny messages do not exceed the memory limit.
@@ -21,25 +23,37 @@ final class BacklogLimit {
 
     private final AbstractSubscription subscription;
     private final int messagesMax;
+    private final boolean isExplicit;
+    private final int queueEntryBytes;
     private int messages;
     private long bytes;
+    private long heapBytes;
+    /// Whether the [BacklogBudget] audits this backlog.
+    private boolean isRegistered;
     /// The subscriber's progress when the timer was set.
     private int progress;
     /// Set while the backlog exceeds its limit.
     private Scheduler.@Nullable Timer burst;
 
-    BacklogLimit(AbstractSubscription subscription, int messagesMax) {
+    BacklogLimit(AbstractSubscription subscription, OptionalInt messagesMax, int queueEntryBytes) {
         this.subscription = subscription;
-        this.messagesMax = messagesMax;
+        this.messagesMax = messagesMax.orElse(DEFAULT_MESSAGES_MAX);
+        this.isExplicit = messagesMax.isPresent();
+        this.queueEntryBytes = queueEntryBytes;
     }
 
     /// Counts a message that waits behind another one; `false` if there is no memory for it.
-    boolean add(int size) {
+    boolean add(Delivery delivery) {
         if (bytes >= MEGABYTES_MAX << 20) {
             return false;
         }
         messages++;
-        bytes += size + OVERHEAD_BYTES;
+        bytes += delivery.bytes() + OVERHEAD_BYTES;
+        heapBytes += delivery.heapBytes();
+        if (!isRegistered) {
+            isRegistered = true;
+            subscription.broker.backlogs().register(this);
+        }
         if (burst == null && isExceeded()) {
             startTimer();
         }
@@ -54,15 +68,38 @@ final class BacklogLimit {
                 .at(host.clock().nanos() + BURST_TIMEOUT.toNanos(), () -> subscription.runLater(this::burstTimedOut));
     }
 
-    void remove(int size) {
+    void remove(int size, long heapSize) {
         messages--;
         bytes -= size + OVERHEAD_BYTES;
+        heapBytes -= heapSize;
         if (!isExceeded()) {
             endBurst();
         }
     }
 
-    boolean isExceeded() {
+    /// Measures the backlog. An empty one is not audited again until it grows.
+    BacklogBudget.Usage audit() {
+        synchronized (subscription) {
+            subscription.updateBacklog();
+            if (messages == 0) {
+                clear();
+            }
+            return new BacklogBudget.Usage(subscription, heapBytes, (long) messages * queueEntryBytes);
+        }
+    }
+
+    void clear() {
+        messages = 0;
+        bytes = 0;
+        heapBytes = 0;
+        endBurst();
+        if (isRegistered) {
+            isRegistered = false;
+            subscription.broker.backlogs().unregister(this);
+        }
+    }
+
+    private boolean isExceeded() {
         return messages >= messagesMax;
     }
 
@@ -75,10 +112,11 @@ final class BacklogLimit {
 
     private void burstTimedOut() {
         synchronized (subscription) {
-            if (!subscription.isOpen() || !subscription.isBehind()) {
+            subscription.updateBacklog();
+            if (!subscription.isOpen() || !isExceeded()) {
                 return;
             }
-            if (subscription.progress() != progress) {
+            if (!isExplicit && subscription.progress() != progress) {
                 endBurst();
                 startTimer();
                 return;

@@ -39,6 +39,7 @@ final class Broker implements Dispatchers.Dispatcher {
     private final Workers workers;
     private final Warnings warnings;
     private final UnsubscribedWorkers unsubscribed;
+    private final BacklogBudget backlogs;
     /// Only topics that have subscribers.
     private final Map<String, Subscribers> topics = new ConcurrentHashMap<>();
 
@@ -46,7 +47,8 @@ final class Broker implements Dispatchers.Dispatcher {
     private volatile Phase phase = Phase.NEW;
     private volatile Runnable closing = () -> {};
 
-    Broker(Cluster cluster) {
+    Broker(Cluster cluster, long heapBytes) {
+        this.backlogs = new BacklogBudget(heapBytes);
         this.cluster = cluster;
         this.fanOut = new FanOut(cluster.node(), NAME);
         this.relay = new Relay(cluster, this::deliver);
@@ -74,6 +76,10 @@ final class Broker implements Dispatchers.Dispatcher {
 
     UnsubscribedWorkers unsubscribed() {
         return unsubscribed;
+    }
+
+    BacklogBudget backlogs() {
+        return backlogs;
     }
 
     Warnings warnings() {
@@ -170,8 +176,7 @@ final class Broker implements Dispatchers.Dispatcher {
             return;
         }
         try {
-            subscribers.deliver(
-                    new Delivery(serializer.read(message), message.length, published.id(), published.context()));
+            subscribers.deliver(Delivery.of(published, serializer.read(message)));
         } catch (WireException e) {
             warnings.warn("unreadable", "dropped a message of topic '" + topic + "': " + e.getMessage(), null);
             subscribers.gap();

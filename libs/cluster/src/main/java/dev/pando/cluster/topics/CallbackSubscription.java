@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// The backlog of one callback, and the task that works it off. It has neither a thread nor a queue while it is idle.
@@ -16,6 +17,8 @@ final class CallbackSubscription<T> extends AbstractSubscription implements Runn
 
     /// After so many messages, other subscribers get their turn.
     private static final int MESSAGES_PER_TURN = 64;
+
+    private static final int QUEUE_ENTRY_BYTES = 8;
 
     /// Marks the place of a gap in the backlog.
     private record Gap(Runnable action) {}
@@ -33,11 +36,12 @@ final class CallbackSubscription<T> extends AbstractSubscription implements Runn
     private boolean scheduled;
     private boolean overflowed;
 
-    CallbackSubscription(Broker broker, String topic, Class<T> type, Subscriber<? super T> subscriber, int backlogMax) {
+    CallbackSubscription(
+            Broker broker, String topic, Class<T> type, Subscriber<? super T> subscriber, OptionalInt backlogMax) {
         super(broker, topic, type);
         this.messageType = type;
         this.subscriber = requireNonNull(subscriber, "subscriber");
-        this.limit = new BacklogLimit(this, backlogMax);
+        this.limit = new BacklogLimit(this, backlogMax, QUEUE_ENTRY_BYTES);
     }
 
     @Override
@@ -59,7 +63,7 @@ final class CallbackSubscription<T> extends AbstractSubscription implements Runn
     }
 
     private boolean enqueue(Delivery delivery) {
-        if (!limit.add(delivery.bytes())) {
+        if (!limit.add(delivery)) {
             return false;
         }
         Deque<Delivery> queue = rest == null ? new ArrayDeque<>(4) : rest;
@@ -69,8 +73,8 @@ final class CallbackSubscription<T> extends AbstractSubscription implements Runn
     }
 
     @Override
-    synchronized boolean isBehind() {
-        return limit.isExceeded();
+    void updateBacklog() {
+        // Each message is removed as it is taken.
     }
 
     /// A callback usually writes to a client, which had better reconnect than get old messages.
@@ -100,17 +104,17 @@ final class CallbackSubscription<T> extends AbstractSubscription implements Runn
         if (queue != null) {
             Delivery next = queue.remove();
             first = next;
-            limit.remove(next.bytes());
+            limit.remove(next.bytes(), next.heapBytes());
             rest = queue.isEmpty() ? null : queue;
         }
         return taken;
     }
 
     @Override
-    synchronized void release() {
+    synchronized void release(ExitReason reason) {
         first = null;
         rest = null;
-        limit.endBurst();
+        limit.clear();
     }
 
     @Override

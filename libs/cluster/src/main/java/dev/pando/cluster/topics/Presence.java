@@ -7,6 +7,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.wire.WireNames;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Lists who is present on a [Topic], on all nodes, with a value for each key.
@@ -34,9 +35,9 @@ public final class Presence<V> {
     private final PresenceTable table;
     private final Scope scope;
     private final Class<V> type;
-    private final int backlogMax;
+    private final OptionalInt backlogMax;
 
-    Presence(Broker broker, PresenceTable table, String topic, Class<V> type, int backlogMax) {
+    Presence(Broker broker, PresenceTable table, String topic, Class<V> type, OptionalInt backlogMax) {
         this.broker = broker;
         this.table = table;
         this.scope = new Scope(topic, WireNames.of(type));

@@ -2,19 +2,24 @@ package dev.pando.cluster.topics;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pando.core.ExitReason;
 import dev.pando.core.Pid;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessAccess.MailboxCounts;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Puts messages straight into the mailbox of a process, so that they keep their order with direct messages.
 final class ProcessSubscription extends AbstractSubscription {
 
+    /// The cell in the mailbox, the wrapper with the id, and a [Waiting].
+    static final int QUEUE_ENTRY_BYTES = 88;
+
     /// A message in the mailbox. It is next once the process has taken `position` messages in all.
-    private record Waiting(int position, int bytes) {}
+    private record Waiting(int position, int bytes, long heapBytes) {}
 
     private final Pid process;
     private final ProcessBinding binding;
@@ -24,15 +29,15 @@ final class ProcessSubscription extends AbstractSubscription {
     /// Why a message was refused.
     private volatile @Nullable String overflowed;
 
-    private ProcessSubscription(Broker broker, String topic, Class<?> type, Pid process, int backlogMax) {
+    private ProcessSubscription(Broker broker, String topic, Class<?> type, Pid process, OptionalInt backlogMax) {
         super(broker, topic, type);
         this.process = process;
-        this.limit = new BacklogLimit(this, backlogMax);
+        this.limit = new BacklogLimit(this, backlogMax, QUEUE_ENTRY_BYTES);
         this.binding = new ProcessBinding(broker.node(), process);
     }
 
     /// A subscription that closes when the process ends.
-    static ProcessSubscription of(Broker broker, String topic, Class<?> type, Pid process, int backlogMax) {
+    static ProcessSubscription of(Broker broker, String topic, Class<?> type, Pid process, OptionalInt backlogMax) {
         broker.requireRunning();
         ProcessSubscription subscription = new ProcessSubscription(broker, topic, type, process, backlogMax);
         subscription.binding.bind(subscription::close);
@@ -60,8 +65,8 @@ final class ProcessSubscription extends AbstractSubscription {
         }
         Deque<Waiting> queue = backlog == null ? new ArrayDeque<>(4) : backlog;
         backlog = queue;
-        return limit.add(delivery.bytes())
-                && queue.add(new Waiting(mailbox.taken() + mailbox.waiting(), delivery.bytes()));
+        return limit.add(delivery)
+                && queue.add(new Waiting(mailbox.taken() + mailbox.waiting(), delivery.bytes(), delivery.heapBytes()));
     }
 
     /// The process does not report what it takes. The backlog only grows in [#offer], so a check there misses no time
@@ -70,8 +75,11 @@ final class ProcessSubscription extends AbstractSubscription {
         MailboxCounts mailbox = ProcessAccess.get().mailbox(broker.node(), process);
         Deque<Waiting> queue = backlog;
         if (queue != null) {
-            while (!queue.isEmpty() && mailbox.taken() - queue.element().position() >= 0) {
-                limit.remove(queue.remove().bytes());
+            while (!queue.isEmpty()
+                    && (mailbox.waiting() == 0
+                            || mailbox.taken() - queue.element().position() >= 0)) {
+                Waiting taken = queue.remove();
+                limit.remove(taken.bytes(), taken.heapBytes());
             }
             backlog = queue.isEmpty() ? null : queue;
         }
@@ -79,9 +87,8 @@ final class ProcessSubscription extends AbstractSubscription {
     }
 
     @Override
-    synchronized boolean isBehind() {
+    void updateBacklog() {
         forgetTaken();
-        return limit.isExceeded();
     }
 
     @Override
@@ -113,11 +120,16 @@ final class ProcessSubscription extends AbstractSubscription {
     }
 
     @Override
-    void release() {
+    void release(ExitReason reason) {
         binding.unbind();
         synchronized (this) {
-            backlog = null;
-            limit.endBurst();
+            if (reason instanceof ExitReason.Overloaded) {
+                // The backlog stays in the mailbox, and so in the budget.
+                limit.endBurst();
+            } else {
+                backlog = null;
+                limit.clear();
+            }
         }
     }
 }

@@ -36,7 +36,9 @@ final class Subscribers {
         List<Runnable> ready = new ArrayList<>();
         List<AbstractSubscription> full = new ArrayList<>();
         AbstractSubscription mismatch = null;
+        int count;
         synchronized (this) {
+            count = all.size();
             for (AbstractSubscription subscription : all) {
                 if (!subscription.type.isInstance(delivery.message())) {
                     mismatch = subscription;
@@ -47,6 +49,7 @@ final class Subscribers {
         }
         broker.workers().submit(ready);
         full.forEach(AbstractSubscription::overflow);
+        broker.backlogs().delivered(delivery, count);
         if (mismatch != null) {
             String text = "skipped a " + delivery.message().getClass().getName() + " for a subscriber of topic '"
                     + mismatch.topic + "' that takes " + mismatch.type.getName() + "; use one type for each topic";

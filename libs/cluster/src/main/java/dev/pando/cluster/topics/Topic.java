@@ -3,6 +3,7 @@ package dev.pando.cluster.topics;
 import static java.util.Objects.requireNonNull;
 
 import dev.pando.core.Pid;
+import java.util.OptionalInt;
 
 /// Delivers messages of one type to the subscribers on all nodes.
 ///
@@ -29,15 +30,13 @@ import dev.pando.core.Pid;
 /// @param <T> the type of the messages, which subscribers must not change: those of one node share one copy
 public final class Topic<T> {
 
-    static final int BACKLOG_MAX = 10_000;
-
     private final Broker broker;
     private final PresenceTable presences;
     private final String name;
     private final Class<T> type;
-    private final int backlogMax;
+    private final OptionalInt backlogMax;
 
-    Topic(Broker broker, PresenceTable presences, String name, Class<T> type, int backlogMax) {
+    Topic(Broker broker, PresenceTable presences, String name, Class<T> type, OptionalInt backlogMax) {
         this.broker = broker;
         this.presences = presences;
         this.name = name;
@@ -91,14 +90,15 @@ public final class Topic<T> {
     ///
     /// A subscription closes with `Overloaded` when more messages than this have been waiting for 5 seconds, or at
     /// once when 64 MB of serialized messages wait. So a slow subscriber never misses a message without notice.
-    /// A subscribed process may exceed the number for as long as it takes a message every 5 seconds.
+    /// Without this call, a subscribed process may exceed the default for as long as it takes a message every 5
+    /// seconds. If all backlogs of a node exceed a quarter of the heap, the largest close at once.
     ///
     /// @throws IllegalArgumentException if the limit is not positive
     public Topic<T> backlogMax(int messages) {
         if (messages < 1) {
             throw new IllegalArgumentException("backlogMax of topic '" + name + "' is " + messages + "; use 1 or more");
         }
-        return new Topic<>(broker, presences, name, type, messages);
+        return new Topic<>(broker, presences, name, type, OptionalInt.of(messages));
     }
 
     /// The number of open subscriptions to this topic on this node.

@@ -9,6 +9,7 @@ import dev.pando.cluster.internal.presence.PresenceSync;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.Protocols;
 import dev.pando.core.Supervisable;
+import java.util.OptionalInt;
 
 /// Gives a node the [Topic]s of its cluster.
 ///
@@ -33,7 +34,7 @@ public final class Topics implements Supervisable {
     private final TopicServer server;
 
     private Topics(Cluster cluster) {
-        broker = new Broker(cluster);
+        broker = new Broker(cluster, Runtime.getRuntime().maxMemory());
         presences = new PresenceTable(broker);
         server = new TopicServer(cluster, broker, presences, new Succession());
         cluster.node().addProtocols(Protocols.of(PresenceSync.class, RelayHeader.class));
@@ -71,7 +72,7 @@ public final class Topics implements Supervisable {
             throw new IllegalArgumentException("the name of a topic is blank");
         }
         broker.serializer().register(type);
-        return new Topic<>(broker, presences, name, type, Topic.BACKLOG_MAX);
+        return new Topic<>(broker, presences, name, type, OptionalInt.empty());
     }
 
     /// How many topics and presences use memory on this node.
