@@ -36,9 +36,6 @@ final class GenServerLoop<M, S> implements Loop {
 
     private @Nullable S state;
     private @Nullable Answers answers;
-    /// Any thread may read it.
-    volatile boolean hasHandledRequestWithId;
-
     private @Nullable DurableState<S> durable;
     private @Nullable Suspension<S> suspension;
     private @Nullable LoadShedder shedder;
@@ -229,9 +226,6 @@ final class GenServerLoop<M, S> implements Loop {
     /// reason is `Timeout`, say, the caller of this server would think that its own call had timed out, and retry
     /// it. So a caller that retries gets a `Crash` instead.
     private Step<S> handleRequest(Object message, S before) throws Exception {
-        if (currentId != null && !hasHandledRequestWithId) {
-            hasHandledRequestWithId = true;
-        }
         try {
             return server.handle(accepted(message), before);
         } catch (ExitException e) {
@@ -442,10 +436,10 @@ final class GenServerLoop<M, S> implements Loop {
             shedder = null;
             return false;
         }
-        if (budget == null || !overload.isTooLate(request.message().getClass(), budget, now())) {
+        if (budget == null
+                || !overload.refuses(request.message().getClass(), budget, self.mailbox.length() == 0, now())) {
             return false;
         }
-        overload.missed(request.message().getClass(), budget, now());
         self.node.calls().fail(request, LoadShedder.refusal(self.labelWithId()));
         return true;
     }
@@ -455,7 +449,9 @@ final class GenServerLoop<M, S> implements Loop {
         Step<S> step = handleRequest(request.message(), before);
         boolean isLate = request.isOver(self.node.host().clock());
         Step.Stop<S> stop = answered(step, request);
-        overload.handled(request.message().getClass(), start, now());
+        Request.Repeatable retries = request.repeatable();
+        boolean isLost = isLate && (retries == null || now() - retries.untilNanos() >= 0);
+        overload.handled(request.message().getClass(), isLost, start, now());
         Ref id = request.id();
         if (isLate && stop == null && id != null) {
             answerRetry(id);

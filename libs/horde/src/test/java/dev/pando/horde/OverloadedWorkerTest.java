@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A worker above its capacity keeps answering, and sheds only the calls that it cannot answer in time.
 @Tag("slow")
@@ -177,6 +178,21 @@ final class OverloadedWorkerTest {
                         .call("hot", new Add(i == 2 || i == 3 ? 1_800 : 20), i == 1 ? Duration.ofMillis(5) : TIMEOUT));
 
         assertThat(failures).containsOnlyKeys(1);
+    }
+
+    /// Some hits expire behind the misses, whose callers have a long timeout.
+    @ParameterizedTest
+    @Tag("quick")
+    @ValueSource(ints = {4, 5})
+    void workerThatKeepsUpRefusesNoCacheHit(int hitEvery) {
+        offer(
+                120,
+                Duration.ofMillis(1_130),
+                i -> i % hitEvery == 1 || i % 40 >= 30
+                        ? router(0).call("hot", new Add(1), Duration.ofSeconds(1))
+                        : router(0).call("hot", new Add(1_500), Duration.ofSeconds(30)));
+
+        assertThat(failures.values()).isNotEmpty().allMatch(ExitReason.Timeout.class::isInstance);
     }
 
     @Test

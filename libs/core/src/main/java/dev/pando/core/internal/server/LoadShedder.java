@@ -20,8 +20,13 @@ import java.util.Map;
 /// that arrive during one slow call. Ignoring a correct estimate costs one answer each time. So, as in the ski
 /// rental problem, a worker that loses N calls for each that it handles trusts its estimate after N samples.
 ///
-/// **Invariant.** A call to an idle worker has no [Budget] and is never refused, and samples expire. So an
-/// outdated estimate corrects itself.
+/// Calls of one type can differ in cost, as a cache's hits and misses do, and a refused call gives no sample. So a
+/// call is not judged by the slow calls of callers with longer timeouts. And if no other message waits, it is
+/// refused only if even the fastest sample would be late.
+///
+/// **Invariant.** A worker that has idled for as long as its lost calls would have taken keeps up, and loses its
+/// shedder. A call to an idle worker has no [Budget] and is never refused, and samples expire. So an outdated
+/// estimate corrects itself.
 public final class LoadShedder {
 
     /// An overload is over after this time without an expired or refused call.
@@ -51,7 +56,13 @@ public final class LoadShedder {
         }
     }
 
-    private record Sample(long nanos, long endNanos) {}
+    private record Sample(long nanos, long endNanos, boolean wasLate) {
+
+        /// False if its caller has waited for longer than this call's would.
+        boolean isComparableTo(Budget call) {
+            return wasLate || nanos - call.retryNanos() < call.timeoutNanos();
+        }
+    }
 
     /// The calls of one type. The counts begin when the worker last kept up.
     private static final class History {
@@ -61,6 +72,16 @@ public final class LoadShedder {
 
         boolean hasEnoughSamples() {
             return recent.size() >= SAMPLES_MIN && handledAfterMiss >= missed / Math.max(1, handledAfterMiss);
+        }
+
+        /// The minimum, or else the median, so that a few slow calls refuse no quick ones.
+        long costNanos(Budget call, boolean atBest) {
+            long[] sorted = recent.stream()
+                    .filter(sample -> sample.isComparableTo(call))
+                    .mapToLong(Sample::nanos)
+                    .sorted()
+                    .toArray();
+            return sorted.length == 0 ? 0 : sorted[atBest ? 0 : (sorted.length - 1) / 2];
         }
 
         void resetCounts() {
@@ -75,6 +96,10 @@ public final class LoadShedder {
     private long marginNanos;
     private long marginStepNanos;
     private boolean hasMissedSinceHandled;
+    private long busyUntilNanos;
+
+    /// The time that the lost calls would have taken, minus the idle time since.
+    private long excessNanos;
 
     public LoadShedder(long nowNanos) {
         missedNanos = nowNanos;
@@ -94,7 +119,11 @@ public final class LoadShedder {
 
     /// Notes a call that has expired or was refused.
     public void missed(Class<?> type, Budget call, long nowNanos) {
-        historyOf(type).missed++;
+        History history = historyOf(type);
+        history.missed++;
+        long cost = history.recent.isEmpty() ? call.timeoutNanos() / 2 : history.costNanos(call, true);
+        excessNanos = Math.min(excessNanos + cost, SAMPLE_RETENTION.toNanos());
+        busyUntilNanos = nowNanos;
         missedNanos = nowNanos;
         hasMissedSinceHandled = true;
         if (call.retryNanos() < call.timeoutNanos()) {
@@ -102,16 +131,24 @@ public final class LoadShedder {
         }
     }
 
-    /// Whether the answer to a call would come too late.
-    public boolean isTooLate(Class<?> type, Budget call, long nowNanos) {
-        long estimate = estimateNanos(type, nowNanos);
+    /// Decides whether to refuse a call, because its answer would come too late.
+    ///
+    /// @param isLast whether no message waits behind it
+    public boolean refuses(Class<?> type, Budget call, boolean isLast, long nowNanos) {
+        if (!isTooLate(call, estimateNanos(type, call, isLast, nowNanos), nowNanos)) {
+            return false;
+        }
+        missed(type, call, nowNanos);
+        return true;
+    }
+
+    private boolean isTooLate(Budget call, long estimate, long nowNanos) {
         // A slow handler may outlast the attempt, because the next one fetches its answer.
         long extension = estimate > call.timeoutNanos() / 2 ? call.retryNanos() : 0;
         return call.deadlineNanos() - nowNanos + extension <= estimate + Math.min(marginNanos, call.timeoutNanos() / 3);
     }
 
-    /// The median, so that a few slow calls refuse no quick ones.
-    private long estimateNanos(Class<?> type, long nowNanos) {
+    private long estimateNanos(Class<?> type, Budget call, boolean isLast, long nowNanos) {
         History history = historyOf(type);
         Deque<Sample> recent = history.recent;
         if (!history.hasEnoughSamples()) {
@@ -121,14 +158,17 @@ public final class LoadShedder {
             histories.remove(type);
             return 0;
         }
-        return recent.stream().mapToLong(Sample::nanos).sorted().toArray()[(recent.size() - 1) / 2];
+        return history.costNanos(call, isLast);
     }
 
     private History historyOf(Class<?> type) {
         return histories.computeIfAbsent(type, _ -> new History());
     }
 
-    public void handled(Class<?> type, long startNanos, long nowNanos) {
+    /// Takes a sample.
+    ///
+    /// @param wasLate whether the caller had given up, with all its retries
+    public void handled(Class<?> type, boolean wasLate, long startNanos, long nowNanos) {
         marginNanos = Math.min(marginNanos + marginStepNanos, MARGIN_MAX.toNanos());
         marginStepNanos = 0;
         History history = historyOf(type);
@@ -136,11 +176,12 @@ public final class LoadShedder {
             history.handledAfterMiss++;
         }
         hasMissedSinceHandled = false;
+        busyUntilNanos = nowNanos;
         Deque<Sample> recent = history.recent;
         if (recent.size() == SAMPLES_MAX) {
             recent.removeFirst();
         }
-        recent.addLast(new Sample(nowNanos - startNanos, nowNanos));
+        recent.addLast(new Sample(nowNanos - startNanos, nowNanos, wasLate));
         idleUntilNanos = nowNanos + IDLE_TIME.toNanos() + 2 * (nowNanos - startNanos);
     }
 
@@ -149,10 +190,12 @@ public final class LoadShedder {
         if (wasIdle) {
             marginNanos = 0;
             marginStepNanos = 0;
+            excessNanos -= nowNanos - busyUntilNanos;
             if (!hasMissedSinceHandled) {
                 histories.values().forEach(History::resetCounts);
             }
         }
-        return (wasIdle && nowNanos - idleUntilNanos > 0) || nowNanos - missedNanos > RECOVERY_TIME.toNanos();
+        return (wasIdle && (excessNanos <= 0 || nowNanos - idleUntilNanos > 0))
+                || nowNanos - missedNanos > RECOVERY_TIME.toNanos();
     }
 }
