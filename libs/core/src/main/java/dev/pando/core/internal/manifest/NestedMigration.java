@@ -3,36 +3,52 @@ package dev.pando.core.internal.manifest;
 import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Finds the values that have the former type of a migration inside them. A migration converts only whole values,
-/// so the reader would take such a part as it is: 700 cents as 700 euros.
+/// Finds the values of one kind that have a migrated record inside them. A migration converts only whole values of
+/// its own kind, so the reader would take such a part as it is: 700 cents as 700 euros.
 ///
 /// @param former the former type, with the role of the list that declares the migration
-/// @param build has the reader
-record NestedMigration(Root former, Version reader, Manifest build) {
+/// @param owner declares the migration
+/// @param reader the owner, or any other kind of its build
+record NestedMigration(Root former, Version owner, Version reader, Manifest build) {
 
-    static Stream<NestedMigration> candidates(Version reader, Manifest build) {
-        return Stream.of(Change.Role.STATE, Change.Role.MESSAGE)
-                .flatMap(role -> reader.section().migrations(role).stream()
-                        .map(former -> new NestedMigration(new Root(role, "", former), reader, build)));
+    static Stream<NestedMigration> candidates(Collection<Version> owners, Version reader, Manifest build) {
+        return owners.stream()
+                .flatMap(owner -> Stream.of(Change.Role.STATE, Change.Role.MESSAGE)
+                        .flatMap(role -> owner.section().migrations(role).stream()
+                                .map(former -> new NestedMigration(new Root(role, "", former), owner, reader, build))));
     }
 
-    /// The first version with the migration.
-    Version origin() {
-        return reader.originOf(former.type(), former).version();
+    /// Whether no earlier version of its owner has the migration.
+    boolean isNew() {
+        return origin().equals(owner);
+    }
+
+    private Version origin() {
+        return owner.originOf(former.type(), former).version();
+    }
+
+    private boolean isOwn() {
+        return owner.equals(reader);
     }
 
     /// For the versions before the migration. If the log has none, today's types stand in for them, unless they
-    /// have only wrapped the former type.
+    /// have only wrapped the former type. In another kind, these are the versions with the former fields.
     Stream<Change> changesOfEarlierVersions() {
+        if (!isOwn()) {
+            return reader.earlier().stream()
+                    .filter(writer -> retypedIn(writer.section().declarations()).isEmpty())
+                    .flatMap(this::changesOf);
+        }
         List<Version> writers = origin().earlier();
         return writers.isEmpty() && !isUnchanged()
                 ? changesOf(reader)
@@ -40,11 +56,11 @@ record NestedMigration(Root former, Version reader, Manifest build) {
     }
 
     Stream<Change> changesOf(Version writer) {
+        Set<String> migrated = namesOfParts(former.type()).collect(Collectors.toSet());
         return writer.roots().stream()
-                .filter(written -> !takes(written))
-                .flatMap(written -> partsOf(written.type()).stream()
-                        .filter(part -> isFormer(part) && skips(writer, written))
-                        .map(part -> change(writer, written, TypeRef.nameOf(part))));
+                .filter(written ->
+                        namesOfParts(written.type()).anyMatch(migrated::contains) && !(isOwn() && takes(written)))
+                .flatMap(written -> skippedParts(writer, written).map(part -> change(writer, written, part)));
     }
 
     private boolean isFormer(String key) {
@@ -56,30 +72,37 @@ record NestedMigration(Root former, Version reader, Manifest build) {
                 && new Fit(whole.type(), former.type()).acceptsRoot();
     }
 
-    private boolean skips(Version writer, Root written) {
+    private Stream<String> skippedParts(Version writer, Root written) {
         var asToday = new Fit(written.type(), written.typeIn(reader.section()));
         if (!asToday.acceptsRoot() || isJobMigratedByOtherKind(writer, written)) {
-            return false;
+            return Stream.empty();
         }
         // The former type of an older migration may share the part with today's types, and so change with them.
         Optional<Schema> ofWhole = reader.route(writer, written).migration();
         if (ofWhole.isPresent()) {
-            return retypesPart(new Fit(written.type(), ofWhole.get()), written);
+            return retypedParts(new Fit(written.type(), ofWhole.get()));
         }
         // A migration that runs on other values may be meant only for those.
-        return !canRun() || retypesPart(asToday, written);
+        return isOwn() && !canRun() ? namesOfParts(written.type()).filter(this::isFormer) : retypedParts(asToday);
     }
 
-    /// Whether a reading changes the type of a field by itself, where the migration would. Answers do not count,
-    /// because no row could prove the harm.
-    private boolean retypesPart(Fit reading, Root written) {
+    /// The records in which a reading changes the type of a field by itself, where the migration would.
+    private Stream<String> retypedParts(Fit reading) {
         Set<Fit.Slot> retyped = reading.retyped();
         // A value that only becomes optional keeps its meaning.
         reading.widened.stream()
                 .filter(field -> field.read().optional().equals(Optional.of(field.written())))
                 .forEach(field -> retyped.remove(field.slot()));
-        return written.role() != Change.Role.ANSWER
-                && steps(reading.read.declarations()).anyMatch(step -> !Collections.disjoint(step.retyped(), retyped));
+        retyped.retainAll(retypedIn(reading.read.declarations()));
+        return retyped.stream().map(Fit.Slot::type).distinct();
+    }
+
+    /// The fields of the former type, at any depth, that have another type in some declarations.
+    @SuppressWarnings("JdkObsolete") // the type that Schema takes
+    private Set<Fit.Slot> retypedIn(SortedMap<String, Declaration> others) {
+        return steps(partsOf(former.type()).stream(), others)
+                .flatMap(step -> step.retyped().stream())
+                .collect(Collectors.toSet());
     }
 
     private boolean canRun() {
@@ -108,31 +131,38 @@ record NestedMigration(Root former, Version reader, Manifest build) {
     }
 
     private boolean isUnchanged() {
-        List<Fit> steps = steps(reader.section().declarations()).toList();
+        List<Fit> steps = steps(keysOf(former.type().root()), reader.section().declarations())
+                .toList();
         return !steps.isEmpty() && steps.stream().allMatch(Fit::isExact);
     }
 
-    /// From the former type to each declaration of the same name.
+    /// From parts of the former type to each declaration of the same name.
     @SuppressWarnings("JdkObsolete") // the type that Schema takes
-    private Stream<Fit> steps(SortedMap<String, Declaration> later) {
-        return keysOf(former.type().root())
-                .filter(later::containsKey)
+    private Stream<Fit> steps(Stream<String> keys, SortedMap<String, Declaration> later) {
+        return keys.filter(later::containsKey)
                 .map(key -> new TypeRef.Named(List.of(key)))
                 .map(type -> new Fit(new Schema(type, former.type().declarations()), new Schema(type, later)));
     }
 
     private Change change(Version writer, Root written, String part) {
         String name = Wording.type(written.type().root());
+        String subject = isFormer(part)
+                ? Wording.type(part) + " has a migration that"
+                : Wording.type(part) + " changes in a migration of "
+                        + Wording.type(former.type().root()) + " that";
         return new Change(
                 written.scope(writer.section()),
                 Change.Effect.REDEFINES,
                 new Evidence.OfType(part),
-                Wording.type(part) + " has a migration that can never run on the "
+                subject + " can never run on the "
                         + written.role().name().toLowerCase(Locale.ROOT) + " " + name
                         + ", because it converts only whole "
-                        + (former.role() == Change.Role.STATE ? "states" : "messages, jobs and answers"),
+                        + (former.role() == Change.Role.STATE ? "states" : "messages, jobs and answers")
+                        + (isOwn() ? "" : " of " + owner.section().name()),
                 remedy(written, part)
-                        + (canRun() ? "" : ". Delete the migration that cannot run, unless another database needs it"));
+                        + (!isOwn() || canRun()
+                                ? ""
+                                : ". Delete the migration that cannot run, unless another database needs it"));
     }
 
     private String remedy(Root written, String part) {
@@ -146,7 +176,8 @@ record NestedMigration(Root former, Version reader, Manifest build) {
                 ? "a copy of the former " + name + " with `@WireName(\""
                         + whole.labels().getFirst() + "\")`"
                 : "the whole former " + name;
-        return "Add " + Wording.migration(written.role()) + " from " + copy
+        return "Add " + Wording.migration(written.role())
+                + (isOwn() ? "" : " of " + reader.section().name()) + " from " + copy
                 + (whole.labels().contains(part) ? "" : ", which holds the former " + Wording.type(part))
                 + (isUnchanged() ? ". Give each field that it changes a new name in today's record" : "");
     }
@@ -156,6 +187,10 @@ record NestedMigration(Root former, Version reader, Manifest build) {
         return !(type instanceof TypeRef.Container container)
                 || (type.optional().isEmpty()
                         && container.arguments().stream().noneMatch(TypeRef.Container.class::isInstance));
+    }
+
+    private static Stream<String> namesOfParts(Schema whole) {
+        return partsOf(whole).stream().map(TypeRef::nameOf);
     }
 
     /// The declared types in a value at any depth, and its own.

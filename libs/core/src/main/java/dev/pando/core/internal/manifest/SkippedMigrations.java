@@ -4,6 +4,7 @@ import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -20,13 +21,15 @@ public record SkippedMigrations(Version reader, Version previous, Manifest build
             "Give each field that the migration changes a new name in today's record, or give that record a new name";
 
     /// For the values of one writer, if the reader is new.
-    public List<Change> of(Version writer) {
-        if (reader.isLegacy() || reader.section().allMigrations().findAny().isEmpty()) {
+    ///
+    /// @param introduced the new versions of all kinds of the build
+    public List<Change> of(Version writer, Collection<Version> introduced) {
+        if (reader.isLegacy()) {
             return List.of();
         }
         List<Change> changes = new ArrayList<>();
-        NestedMigration.candidates(reader, build)
-                .filter(migration -> migration.origin().equals(reader))
+        NestedMigration.candidates(introduced, reader, build)
+                .filter(NestedMigration::isNew)
                 .flatMap(migration -> migration.changesOf(writer))
                 .forEach(changes::add);
         for (Root written : writer.roots()) {
@@ -60,9 +63,11 @@ public record SkippedMigrations(Version reader, Version previous, Manifest build
 
     /// Describes the migrations that cannot run, for a start that they do not prevent: they are logged already,
     /// or no stored value needs them.
-    public static Stream<String> warnings(Version reader, Manifest build) {
+    ///
+    /// @param kinds all versions of the build
+    public static Stream<String> warnings(Version reader, Collection<Version> kinds, Manifest build) {
         Stream<Change> nested =
-                NestedMigration.candidates(reader, build).flatMap(NestedMigration::changesOfEarlierVersions);
+                NestedMigration.candidates(kinds, reader, build).flatMap(NestedMigration::changesOfEarlierVersions);
         // The former type of one answer may well be today's type of another.
         Stream<Change> unchanged = reader.roots().stream()
                 .filter(own -> own.role() != Change.Role.ANSWER

@@ -292,13 +292,17 @@ public final class BuildLog {
     /// The changes for which a new build is refused if they affect a row or a running node. A rollback of a kind has
     /// none.
     public List<Change> newChanges(Build writer, Build reader) {
+        List<Version> introduced = reader.versions().keySet().stream()
+                .filter(kind -> introduces(reader, kind))
+                .map(reader::version)
+                .toList();
         Stream<Change> skipped = writer.versions().keySet().stream()
                 .filter(kind -> reader.has(kind) && introduces(reader, kind) && !writer.hasVersionOf(reader, kind))
                 .flatMap(kind -> new SkippedMigrations(
                                 reader.version(kind),
                                 before(reader.first(), kind).orElse(writer).version(kind),
                                 reader.manifest())
-                        .of(writer.version(kind)).stream());
+                        .of(writer.version(kind), introduced).stream());
         return Stream.concat(
                         skipped,
                         changes(writer, reader).stream()

@@ -106,7 +106,8 @@ final class BuildView {
     /// Warns of this build's migrations that cannot run.
     List<String> skippedMigrations() {
         return own.versions().values().stream()
-                .flatMap(version -> SkippedMigrations.warnings(version, own.manifest()))
+                .flatMap(version ->
+                        SkippedMigrations.warnings(version, own.versions().values(), own.manifest()))
                 .map(own.manifest()::withClassNames)
                 .toList();
     }

@@ -6,6 +6,7 @@ import dev.pando.core.internal.manifest.Change;
 import dev.pando.core.internal.manifest.ManifestText;
 import dev.pando.core.internal.manifest.SkippedMigrations;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,7 +38,8 @@ final class NestedMigrationTest {
 
     private static List<String> warnings(String... builds) {
         BuildLog.Build last = deploy(builds).last().orElseThrow();
-        return SkippedMigrations.warnings(last.version("Payout"), last.manifest())
+        return SkippedMigrations.warnings(
+                        last.version("Payout"), last.versions().values(), last.manifest())
                 .toList();
     }
 
@@ -114,6 +116,42 @@ final class NestedMigrationTest {
                 .contains(advice);
         assertThat(refusals(types + CENTS, types + CENTS + "field euros Optional<BigDecimal>;"))
                 .isEmpty();
+    }
+
+    /// The state of `Payout` or of another kind is migrated, and is `Money` or has it.
+    @ParameterizedTest
+    @CsvSource({
+        "request [Get] [Due]; record Get, message, false",
+        "request [Due] void, message, false",
+        "request [Get] [Due]; record Get, message, true",
+        "request [Due] void, message, true",
+        "job [Due] void, message, true",
+        "state [Due], state, true"
+    })
+    void aMigratedRecordNeedsAMigrationWhereverTheBuildHasIt(String root, String list, boolean isOtherKind) {
+        for (String state : List.of("[Money];", "[Cart];")) {
+            String cart = state.contains("Cart") ? "record Cart; field prices List<[Money]>;" : "";
+            BinaryOperator<String> build = (money, remedy) -> isOtherKind
+                    ? root + ";" + DUE + money + remedy + "entity Shop Shop; state " + state + cart + money
+                    : "state " + state + root + ";" + cart + DUE + money + remedy;
+            String migration = "state-migration " + state + cart + CENTS;
+            String first = build.apply(CENTS, "");
+            String widened = build.apply(EUROS, "");
+            String ofWhole = OF_WHOLE.replace("message", list);
+            String remedied = isOtherKind ? build.apply(EUROS, ofWhole) + migration : widened + migration + ofWhole;
+            String[] logged = {first, widened + migration, widened.replace(DUE, DUE + "field day int;") + migration};
+
+            assertThat(refusals(first, widened + migration))
+                    .singleElement()
+                    .extracting(Change::remedy)
+                    .asString()
+                    .contains(isOtherKind ? "()` of Payout from" : "()` from", "`@WireName(\"Due\")`");
+            assertThat(refusals(first, remedied)).isEmpty();
+            assertThat(warnings(first, remedied)).isEmpty();
+            assertThat(refusals(first, widened)).isEmpty();
+            assertThat(refusals(logged)).isEmpty();
+            assertThat(warnings(logged)).singleElement().asString().contains("Money", "can never run");
+        }
     }
 
     @Test
