@@ -68,6 +68,10 @@ public final class SupervisorAccess {
         return directory(supervisor).outages().symptoms().crashes(id);
     }
 
+    public static Optional<CallObserver> callObserver(DistributedSupervisor supervisor) {
+        return Optional.ofNullable(directory(supervisor).callObserver());
+    }
+
     /// Sets the observer of the calls that the supervisor's routers make on this node. A call includes its retries.
     public static void observeCalls(DistributedSupervisor supervisor, CallObserver observer) {
         directory(supervisor).observeCalls(observer);

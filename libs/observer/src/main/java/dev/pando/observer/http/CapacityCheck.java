@@ -2,12 +2,7 @@ package dev.pando.observer.http;
 
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.SupervisorAccess;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
-import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 
 /// Warns before the workers of a supervisor fill the heap, or are too many for its drain.
@@ -18,17 +13,18 @@ final class CapacityCheck {
     /// Below the rate of cold JVMs with small states; `docs/operate/scaling.md` has the measurement.
     private static final int MOVES_PER_SECOND = 2_000;
 
+    private static final LiveHeap HEAP = new LiveHeap(Runtime.getRuntime().maxMemory());
+
     private CapacityCheck() {}
 
     static Optional<String> problem(DistributedSupervisor supervisor) {
-        return problem(
-                SupervisorAccess.load(supervisor),
-                100 * liveHeap() / Runtime.getRuntime().maxMemory());
+        return problem(SupervisorAccess.load(supervisor), HEAP.percent());
     }
 
     static Optional<String> problem(SupervisorAccess.Load load, long heapPercent) {
         if (load.total() > 0 && heapPercent >= HEAP_PERCENT_MAX) {
-            return Optional.of(heapPercent + " % of the heap is in use after garbage collection, with " + load.here()
+            return Optional.of(heapPercent + " % of the heap's old generation is in use after garbage collection, with "
+                    + load.here()
                     + " workers here and the records of " + load.total()
                     + ". Raise -Xmx, set SupervisorOptions.passivateAfter, or use entities");
         }
@@ -39,14 +35,5 @@ final class CapacityCheck {
                     + " nodes and rebalance");
         }
         return Optional.empty();
-    }
-
-    private static long liveHeap() {
-        return ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .map(MemoryPoolMXBean::getCollectionUsage)
-                .filter(Objects::nonNull)
-                .mapToLong(MemoryUsage::getUsed)
-                .sum();
     }
 }

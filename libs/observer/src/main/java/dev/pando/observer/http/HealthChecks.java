@@ -284,7 +284,7 @@ public final class HealthChecks implements MeterBinder {
     ///
     /// Each supervisor adds the gauges `pando.workers` and `pando.workers.down`, the counter
     /// `pando.workers.states.lost` and the timer `pando.workers.calls`, with the tags `node` and `supervisor`.
-    /// Calls are reported to the registry that was bound last. Components that start later get their meters then.
+    /// Components that start later get their meters then.
     @Override
     public void bindTo(MeterRegistry registry) {
         Tags tags = Tags.of("node", node.name().toString());

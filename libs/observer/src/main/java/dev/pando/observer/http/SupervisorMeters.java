@@ -1,5 +1,6 @@
 package dev.pando.observer.http;
 
+import dev.pando.core.CallObserver;
 import dev.pando.core.ExitReason;
 import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.internal.SupervisorAccess;
@@ -9,9 +10,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The meters of one distributed supervisor. No tag holds the id of a worker.
 final class SupervisorMeters {
@@ -19,6 +23,16 @@ final class SupervisorMeters {
     private static final Duration[] BUCKETS = Stream.of(1, 5, 25, 100, 500, 1_000, 5_000, 30_000)
             .map(Duration::ofMillis)
             .toArray(Duration[]::new);
+
+    /// Reports each call once to each registry, however often that was bound.
+    private record CallTimers(Map<MeterRegistry, CallObserver> byRegistry) implements CallObserver {
+        @Override
+        public void called(Class<?> request, long nanos, @Nullable ExitReason failure) {
+            for (CallObserver timers : byRegistry.values()) {
+                timers.called(request, nanos, failure);
+            }
+        }
+    }
 
     private SupervisorMeters() {}
 
@@ -43,6 +57,17 @@ final class SupervisorMeters {
         bindCalls(supervisor, registry, tags);
     }
 
+    private static synchronized void addObserver(
+            DistributedSupervisor supervisor, MeterRegistry registry, CallObserver timers) {
+        Map<MeterRegistry, CallObserver> all = new HashMap<>();
+        if (SupervisorAccess.callObserver(supervisor).orElse(null) instanceof CallTimers bound) {
+            all.putAll(bound.byRegistry());
+        }
+        all.keySet().removeIf(MeterRegistry::isClosed);
+        all.put(registry, timers);
+        SupervisorAccess.observeCalls(supervisor, new CallTimers(Map.copyOf(all)));
+    }
+
     private static void bindCalls(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {
         Function<String, Timer> timer = outcome -> Timer.builder("pando.workers.calls")
                 .description("calls that this node's routers have made to workers, each with its retries")
@@ -53,7 +78,7 @@ final class SupervisorMeters {
         Timer timeout = timer.apply("timeout");
         Timer overloaded = timer.apply("overloaded");
         Timer error = timer.apply("error");
-        SupervisorAccess.observeCalls(supervisor, (_, nanos, failure) -> {
+        addObserver(supervisor, registry, (_, nanos, failure) -> {
             Timer outcome = switch (failure) {
                 case null -> ok;
                 case ExitReason.Timeout _ -> timeout;

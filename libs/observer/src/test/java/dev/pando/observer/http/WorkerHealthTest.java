@@ -138,7 +138,8 @@ final class WorkerHealthTest {
             DistributedSupervisor rooms = join(node, 0);
             HealthChecks health = HealthChecks.of(node).supervisor(rooms);
             var meters = new SimpleMeterRegistry();
-            health.bindTo(meters);
+            var second = new SimpleMeterRegistry();
+            List.of(meters, meters, second).forEach(health::bindTo);
             Router<String> router = Router.byKey(rooms, id -> ChildSpec.of(id, new Divider(id)));
 
             router.call("6", new Divide(2), TIMEOUT);
@@ -150,6 +151,11 @@ final class WorkerHealthTest {
                             .timers())
                     .map(timer -> timer.getId().getTag("outcome") + " " + timer.count())
                     .containsExactlyInAnyOrder("ok 2", "error 1", "timeout 0", "overloaded 0");
+            assertThat(second.get("pando.workers.calls")
+                            .tag("outcome", "ok")
+                            .timer()
+                            .count())
+                    .isEqualTo(2);
             assertThat(health.problems())
                     .allMatch(problem -> problem.severity() == HealthProblem.Severity.WARNING)
                     .singleElement()
