@@ -37,6 +37,7 @@ public final class SharedPostgres {
                     PostgresServer.freePort(),
                     // What it holds is gone with the JVM.
                     "fsync=off",
+                    "max_prepared_transactions=4",
                     "max_connections=300");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(server, folder)));
             server.start();

@@ -2,13 +2,17 @@ package dev.pando;
 
 import dev.pando.ContentionRun.Latencies;
 import dev.pando.ContentionShape.Role;
+import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
+import dev.pando.postgres.SharedPostgres;
 import dev.pando.tools.Tools;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,11 +30,14 @@ final class ContentionIT {
     @ParameterizedTest
     @EnumSource
     @Execution(ExecutionMode.CONCURRENT)
-    void writesFailNoBystanderAndNoMoreContendersThanPlainJdbc(ContentionShape shape) throws Exception {
+    void writesFailNoBystanderAndNoMoreContendersThanPlainJdbc(ContentionShape shape, @TempDir Path folder)
+            throws Exception {
         Tools.need(PostgresServer.programs().isPresent(), PostgresServer.MISSING);
+        Tools.need(!shape.usesPgBouncer() || PgBouncer.program().isPresent(), PgBouncer.MISSING);
         SHAPES_AT_ONCE.acquire();
-        try (var withEntities = new ContentionRun(shape, true);
-                var withJdbc = new ContentionRun(shape, false)) {
+        try (var pooler = shape.usesPgBouncer() ? PgBouncer.start(folder, SharedPostgres.newDatabase()) : null;
+                var withEntities = new ContentionRun(shape, true, pooler);
+                var withJdbc = new ContentionRun(shape, false, pooler)) {
             var control = withJdbc.start();
             List<Latencies> pando = withEntities.start().get();
             List<Latencies> jdbc = control.get();

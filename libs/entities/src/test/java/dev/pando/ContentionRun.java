@@ -10,6 +10,7 @@ import dev.pando.ContentionShape.Rival;
 import dev.pando.ContentionShape.Role;
 import dev.pando.core.Step;
 import dev.pando.entities.internal.base.Problems;
+import dev.pando.postgres.PgBouncer;
 import dev.pando.postgres.PostgresServer;
 import dev.pando.postgres.SharedPostgres;
 import dev.pando.sql.SqlErrors;
@@ -28,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /// One [ContentionShape] on a database of its own, with entities or with plain JDBC.
 final class ContentionRun implements AutoCloseable {
@@ -82,12 +84,12 @@ final class ContentionRun implements AutoCloseable {
     private final AtomicInteger lastOrder = new AtomicInteger();
     private final Set<String> confirmed = ConcurrentHashMap.newKeySet();
 
-    ContentionRun(ContentionShape shape, boolean hasEntities) throws SQLException {
+    ContentionRun(ContentionShape shape, boolean hasEntities, @Nullable PgBouncer pooler) throws SQLException {
         this.shape = shape;
         Jdbc.execute(this::connect, ContentionShape.TABLES);
         for (int i = 0; i < shape.nodes; i++) {
             var pool = new HikariDataSource();
-            pool.setJdbcUrl(url);
+            pool.setJdbcUrl(pooler == null ? url : pooler.url(url) + "&prepareThreshold=0");
             pool.setMaximumPoolSize(hasEntities ? shape.poolSize : shape.controlPoolSize());
             pool.setConnectionTimeout(DEADLINE.toMillis());
             pools.add(pool);

@@ -62,6 +62,11 @@ enum ContentionShape {
             List.of(busy(1, 3000, bill("0"))),
             contenders(0.25, take("0"), bill("0")),
             bystanders(2, take("0"), bill("#"))),
+    BATCH_BEHIND_SHARED_ROW(
+            1,
+            List.of(busy(2, 5000, bill("0"))),
+            stuck(0.25, take("0"), bill("0")),
+            bystanders(5, take("0"), bill("#"))),
     SLOWEST_HOLDERS_IN_CODE(
             1,
             24,
@@ -108,6 +113,18 @@ enum ContentionShape {
             List.of(new Rival(1, "create index on visits (customer)", 10_000, "", 6000)),
             contenders(20, take("#"), visit("#")),
             bystanders(5, take("#"))),
+    LOCKED_TABLE_BEHIND_PGBOUNCER(
+            3,
+            24,
+            List.of(forever("create index on visits (customer)")),
+            stuck(15, visit("#")).inCode(),
+            bystanders(5, take("#"))),
+    BUSY_ROW_BEHIND_PGBOUNCER(
+            2,
+            24,
+            List.of(busy(4, 100, take("0"))),
+            contenders(10, take("0")).inCode(),
+            bystanders(5, take("#")).inCode()),
     OPPOSITE_ORDERS(
             2,
             List.of(new Rival(1, bill("0"), 20, take("0"), 500)),
@@ -147,7 +164,7 @@ enum ContentionShape {
         REFUSED,
         /// A contender that arrives faster than the pool can serve it.
         EXCESS,
-        /// Needs a lock that is never freed.
+        /// Needs a lock that is never freed, or that it could get only by blocking the bystanders for long.
         STUCK,
         /// Needs no lock of a [Rival].
         BYSTANDER
@@ -177,6 +194,10 @@ enum ContentionShape {
         this.nodes = nodes;
         this.rivals = rivals;
         this.arrivals = List.of(arrivals);
+    }
+
+    boolean usesPgBouncer() {
+        return this == LOCKED_TABLE_BEHIND_PGBOUNCER || this == BUSY_ROW_BEHIND_PGBOUNCER;
     }
 
     /// Writes that wait alone compete with as many connections of plain JDBC as may wait.

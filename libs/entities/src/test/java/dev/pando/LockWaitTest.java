@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that wait for the same lock do not affect each other.
 @Tag("slow")
@@ -109,12 +110,15 @@ final class LockWaitTest {
         }
     }
 
-    @Test
-    void aDeferredConstraintRefusesOnlyItsOwnRequestAndTheOthersStillShare() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeferredConstraintRefusesOnlyItsOwnRequestAndTheOthersStillShare(boolean hasImmediateConstraint)
+            throws Exception {
         try (var shop = new Shop(Product.POSTGRES, folder);
                 Connection locker = lock(shop, COUNT_UP)) {
             shop.execute(
                     "create table parents (id int primary key)",
+                    hasImmediateConstraint ? "create table ranks (id int unique deferrable)" : "",
                     "create table children (id int references parents initially deferred)");
             var calls = IntStream.range(0, REQUESTS)
                     .mapToObj(i -> callAsync(shop, i, shop.change(effects -> {
@@ -137,6 +141,37 @@ final class LockWaitTest {
             }
             assertThat(shop.audit()).hasSize(20);
             assertThat(Set.copyOf(shop.audit())).hasSizeLessThan(15);
+        }
+    }
+
+    @Test
+    void theSearchForARefusedRequestRunsEachDeferredTriggerOnce() throws Exception {
+        try (var shop = new Shop(Product.POSTGRES, folder);
+                Connection locker = lock(shop, COUNT_UP)) {
+            // Sequences also count what is rolled back.
+            shop.execute("""
+                create sequence inserts;
+                create sequence checks;
+                create table lines (id int, number int default nextval('inserts'));
+                create function verify() returns trigger language plpgsql
+                    as 'begin perform nextval(''checks''); perform 1 / new.id; return new; end';
+                create constraint trigger verify after insert on lines initially deferred
+                    for each row execute function verify()
+                """);
+            var calls = IntStream.range(0, REQUESTS)
+                    .mapToObj(i -> callAsync(shop, i, shop.change(effects -> {
+                                effects.write(COUNT_UP);
+                                effects.write("insert into lines values (?)", i % 6);
+                            }))
+                            .exceptionally(_ -> 0))
+                    .toList();
+            Poll.untilEqual(
+                    "the blocked requests", REQUESTS, () -> problems(shop).size());
+            locker.rollback();
+
+            assertThat(calls.stream().mapToInt(CompletableFuture::join).sum()).isEqualTo(20);
+            assertThat(Jdbc.number(shop::connect, "select last_value from checks"))
+                    .isLessThanOrEqualTo(Jdbc.number(shop::connect, "select last_value from inserts"));
         }
     }
 

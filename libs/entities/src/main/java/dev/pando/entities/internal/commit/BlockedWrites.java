@@ -255,6 +255,14 @@ final class BlockedWrites {
         }
     }
 
+    /// Notes a turn whose write has timed out. Only a retry can fail a write that is slow by itself, so the lane for
+    /// stuck writes must not take it again at once.
+    void timedOut(Batch turn, long nowNanos) {
+        if (turn.lane() == OLDEST_LANE) {
+            rest(OLDEST_LANE, nowNanos);
+        }
+    }
+
     void rest(int lane, long sinceNanos) {
         restEndsByLane.put(lane, sinceNanos + LOST_TURN_INTERVAL.toNanos());
     }

@@ -189,6 +189,9 @@ final class CommitQueues {
         }
         if (batch.stage() == Stage.LOCK_WAIT && (contended || slow)) {
             blocked.lostTurn(batch, startNanos, nowNanos);
+            if (slow) {
+                blocked.timedOut(batch, nowNanos);
+            }
         }
         if (all.size() == 1) {
             return retrySingle(batch.stage(), all.getFirst(), result, nowNanos);

@@ -12,6 +12,7 @@ final class LockHolders {
 
     private final Map<String, Long> firstSeenNanos = new HashMap<>();
     private final Map<String, String> locksByKind = new HashMap<>();
+    private final Map<String, BlockingBudget> budgetsByKind = new HashMap<>();
 
     /// Notes an observation, and returns for how long its oldest holder has been known.
     synchronized Duration observe(String kind, LockWait wait, long nanos) {
@@ -30,6 +31,10 @@ final class LockHolders {
     /// Whether there were holders, and an observation has since shown that all have ended.
     synchronized boolean haveEnded(List<String> holders) {
         return !holders.isEmpty() && holders.stream().noneMatch(firstSeenNanos::containsKey);
+    }
+
+    synchronized BlockingBudget budgetOf(String kind, long nanos) {
+        return budgetsByKind.computeIfAbsent(kind, _ -> new BlockingBudget(nanos));
     }
 
     synchronized Optional<String> lastLockOf(String kind) {

@@ -5,11 +5,13 @@ import dev.pando.sql.internal.locks.LockWaitPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// One turn of [BlockedWrites] in the queue of a lock. It ends early if it delays others in vain. Thread-safe.
 ///
 /// A short look cannot distinguish a slow holder from one that never ends, so a first turn gives way soon. If
-/// that holder has ended by a later turn, the lock is busy and not stuck, and that turn keeps its place.
+/// that holder has ended by a later turn, the lock is busy and not stuck, and that turn keeps its place. It
+/// then blocks others only within the [BlockingBudget].
 final class LockTurn implements LockWaitPolicy {
 
     /// How long the queue may stand still while followers wait, or if the locks are hidden.
@@ -20,6 +22,9 @@ final class LockTurn implements LockWaitPolicy {
 
     /// A holder of this age makes even a busy lock stuck. Otherwise each of its writes would spend a turn on it.
     private static final Duration STUCK_HOLDER_AGE = Duration.ofSeconds(7);
+
+    /// How long a first turn may block others in a queue that moves, once the [BlockingBudget] is spent.
+    private static final Duration SHORT_QUEUE_TIMEOUT = Duration.ofSeconds(1);
 
     /// The reason for an early end.
     enum GaveWay {
@@ -39,6 +44,12 @@ final class LockTurn implements LockWaitPolicy {
 
     private Optional<List<String>> holders = Optional.empty();
     private long sinceNanos;
+    private OptionalLong lastCheckNanos = OptionalLong.empty();
+
+    /// It stays set, because a check can miss the sessions that retry with short lock timeouts.
+    private boolean hasBlockedOthers;
+
+    private Duration blockingTime = Duration.ZERO;
     private boolean isRecalled;
     private List<String> lastHolders = List.of();
     private boolean isIndirect;
@@ -59,28 +70,56 @@ final class LockTurn implements LockWaitPolicy {
             holders = wait.map(LockWait::holders);
             sinceNanos = nanos;
         }
+        long formerCheckNanos = lastCheckNanos.orElse(nanos);
+        lastCheckNanos = OptionalLong.of(nanos);
         if (wait.isEmpty()) {
             return false;
         }
         lastHolders = wait.get().holders();
         isIndirect = !lastHolders.isEmpty() && !wait.get().isDirect();
-        gaveWay = judge(wait.get(), known.observe(kind, wait.get(), nanos), Duration.ofNanos(nanos - sinceNanos));
+        if (hasBlockedOthers) {
+            blockingTime = blockingTime.plusNanos(nanos - formerCheckNanos);
+        }
+        hasBlockedOthers |= wait.get().blocksOthers();
+        Duration holderAge = known.observe(kind, wait.get(), nanos);
+        BlockingBudget budget = known.budgetOf(kind, nanos);
+        // An indirect wait may be behind a turn of another node or kind, whose share must not add to this one.
+        if ((hasBlockedOthers || isIndirect) && holderAge.compareTo(STUCK_HOLDER_AGE) < 0) {
+            budget.charge(formerCheckNanos, nanos, holderAge);
+        }
+        if (gaveWay == GaveWay.TO_NOBODY) {
+            gaveWay = judge(wait.get(), holderAge, Duration.ofNanos(nanos - sinceNanos), budget.allowsBlocking(nanos));
+        }
         return gaveWay != GaveWay.TO_NOBODY;
     }
 
-    private GaveWay judge(LockWait wait, Duration holderAge, Duration standstill) {
+    @Override
+    public boolean isGuaranteed() {
+        return isOldest;
+    }
+
+    @Override
+    public synchronized void onPoolerExhausted() {
+        gaveWay = GaveWay.TO_OTHER_SESSIONS;
+    }
+
+    private GaveWay judge(LockWait wait, Duration holderAge, Duration standstill, boolean mayBlock) {
         if (isRecalled) {
             return GaveWay.ON_RECALL;
+        }
+        boolean isFirstTurn = formerHolders.getFirst().isEmpty();
+        if (!mayBlock && blockingTime.compareTo(isFirstTurn ? SHORT_QUEUE_TIMEOUT : Duration.ZERO) > 0) {
+            return GaveWay.TO_OTHER_SESSIONS;
         }
         boolean isBusy = !wait.holders().isEmpty()
                 && holderAge.compareTo(STUCK_HOLDER_AGE) < 0
                 && formerHolders.stream().anyMatch(known::haveEnded);
-        if (isBusy) {
+        if (isBusy && (mayBlock || !hasBlockedOthers)) {
             return GaveWay.TO_NOBODY;
         }
         boolean isSurplus = !isOldest && !hasFollowers && wait.isDirect() && holderAge.compareTo(SLOW_HOLDER_AGE) >= 0;
         boolean hasTimedOut = standstill.compareTo(STANDSTILL_TIMEOUT) >= 0;
-        if ((wait.blocksOthers() && (standstill.isPositive() || isSurplus))
+        if ((hasBlockedOthers && (standstill.isPositive() || isSurplus))
                 || (hasTimedOut && wait.equals(LockWait.UNKNOWN))) {
             return GaveWay.TO_OTHER_SESSIONS;
         }

@@ -133,7 +133,12 @@ final class Outcomes {
         String pool = limit.poolSize().isPresent()
                 ? "the pool of " + limit.poolSize().getAsInt()
                 : "a data source of unknown size";
-        return lock + ". It needs its own connection, and " + pool + " lets " + limit.connections() + " wait at a time";
+        String pooler = limit.poolerSlots().isPresent()
+                ? ". Behind the pooler, each node has one such wait, and all share "
+                        + limit.poolerSlots().getAsInt() + " more"
+                : "";
+        return lock + ". It needs its own connection, and " + pool + " lets " + limit.connections() + " wait at a time"
+                + pooler;
     }
 
     /// Returns whether the problem is new.

@@ -16,9 +16,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -77,10 +79,25 @@ final class CommitQueuesTest {
 
         assertThat(loseTurn(takeOldest(), "a", true)).isEqualTo(400);
         nanos += Duration.ofSeconds(4).toNanos();
-        assertThat(loseTurn(takeOldest(), "a", true)).isEqualTo(400);
+        assertThat(loseTurn(takeOldest(), "b", true)).isEqualTo(3700);
         nanos += Duration.ofSeconds(4).toNanos();
-        assertThat(loseTurn(takeOldest(), "b", true)).isGreaterThan(7000);
         assertThat(loseTurn(takeOldest(), "b", true)).isEqualTo(400);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 60", "700, 60", "1200, 60", "2500, 60", "4500, 25", "6000, 25", "20000, 25"})
+    void turnsThatNeverGetTheirLockBlockOthersForABoundedShareOfTheTime(int holdMillis, int percentMax) {
+        addBlockedAlone("Order");
+        long blockedMillis = 0;
+
+        for (int i = 0; i < 100; i++) {
+            long millis = loseTurn(takeOldest(), () -> "holder " + nanos / 1_000_000 / holdMillis, true);
+            assertThat(millis).isLessThan(7000);
+            blockedMillis += millis;
+            nanos += Duration.ofMillis(Math.max(0, 4000 - millis)).toNanos();
+        }
+
+        assertThat(100 * blockedMillis / Duration.ofNanos(nanos).toMillis()).isLessThanOrEqualTo(percentMax);
     }
 
     @Test
@@ -154,6 +171,18 @@ final class CommitQueuesTest {
         assertThat(takeTurns(3)).isEmpty();
         meetLock(attempt);
         assertThat(takeTurns(3)).hasSize(1);
+    }
+
+    @Test
+    void codeThatHangsInATurnFailsInARetryInsteadOfGettingTurnAfterTurn() {
+        addBlockedAlone("Order");
+        var timedOut = new Result.WriteFailed(Result.WriteFailed.Reason.TIMED_OUT, "");
+        long start = nanos - Write.TIMEOUT_MAX.toNanos();
+
+        assertThat(queues.retry(takeOldest(), timedOut, start, nanos)).isTrue();
+
+        assertThat(takeTurns(10)).isEmpty();
+        assertThat(queues.retry(take(Stage.RETRY), timedOut, start, nanos)).isFalse();
     }
 
     @Test
@@ -278,9 +307,13 @@ final class CommitQueuesTest {
 
     /// Returns the milliseconds for which the turn has waited.
     private long loseTurn(Batch turn, String holder, boolean blocksOthers) {
+        return loseTurn(turn, () -> holder, blocksOthers);
+    }
+
+    private long loseTurn(Batch turn, Supplier<String> holder, boolean blocksOthers) {
         long start = nanos;
         nanos += Duration.ofMillis(100).toNanos();
-        while (!givesUp(turn, holder, blocksOthers)
+        while (!givesUp(turn, holder.get(), blocksOthers)
                 && nanos - start < turn.lockTimeout().toNanos()) {
             nanos += Duration.ofMillis(300).toNanos();
         }

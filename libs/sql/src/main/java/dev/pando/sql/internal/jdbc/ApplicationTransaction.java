@@ -13,7 +13,6 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,14 +61,13 @@ final class ApplicationTransaction {
 
     private final ApplicationSql sql;
     private final Transactions transactions;
-    private final Lock lockChecks;
-    private Optional<LockWatch> watch = Optional.empty();
+    private final LockWatch lockWatch;
+    private Optional<LockWatch.Waiter> waiter = Optional.empty();
     private boolean timedOut;
     private @Nullable Failure failure;
 
-    /// @param lockChecks see [LockWatch]
-    ApplicationTransaction(ApplicationSql sql, Transactions transactions, Lock lockChecks) {
-        this.lockChecks = lockChecks;
+    ApplicationTransaction(ApplicationSql sql, Transactions transactions, LockWatch lockWatch) {
+        this.lockWatch = lockWatch;
         this.transactions = transactions;
         this.sql = sql;
     }
@@ -106,9 +104,12 @@ final class ApplicationTransaction {
         begin(session);
         var lent = new LentConnection(connection, session.product());
         if (sql.lockWait().isPresent() && session.product() == Product.POSTGRES) {
-            watch = Optional.of(new LockWatch(
-                    transactions, lockChecks, session, sql.lockWait().get(), lent::cancelStatement));
-            watch.get().start();
+            waiter = lockWatch.admit(session, sql.lockWait().get(), lent::cancelStatement);
+            if (waiter.isEmpty()) {
+                failure = new Failure(Reason.UNAVAILABLE, "the pooler has no connection to spare", null);
+                session.rollBack();
+                return Optional.empty();
+            }
         }
         long start = session.nanos();
         try {
@@ -124,7 +125,7 @@ final class ApplicationTransaction {
             rollBack(session, lent, failure);
             return Optional.empty();
         } finally {
-            watch.ifPresent(LockWatch::stop);
+            waiter.ifPresent(LockWatch.Waiter::stop);
         }
         T result = session.committing(last);
         session.commit();
@@ -283,7 +284,7 @@ final class ApplicationTransaction {
             return Reason.UNAVAILABLE;
         }
         if (state.equals(Session.QUERY_CANCELED)) {
-            if (watch.filter(LockWatch::hasCancelled).isPresent()) {
+            if (waiter.filter(LockWatch.Waiter::hasCancelled).isPresent()) {
                 return Reason.LOCKED;
             }
             // PostgreSQL can report a lock timeout as a cancellation, if the lock is granted at the same moment.

@@ -72,6 +72,11 @@ public record ConnectionBudget(int capacity, OptionalInt configured, boolean run
                         OptionalInt.of(capacity));
     }
 
+    /// See [PoolerSlots]. A pooler does not show its size, so only a larger reserve raises their number.
+    int poolerSlots() {
+        return Math.max(PoolerSlots.DEFAULT_COUNT, reserve() / 2);
+    }
+
     /// Whether a write may wait for a lock on a further connection. Such waits never take the last connection for
     /// leases or for other writes.
     ///

@@ -1,153 +1,183 @@
 package dev.pando.sql.internal.jdbc;
 
+import dev.pando.core.spi.Host;
 import dev.pando.sql.internal.locks.LockWait;
 import dev.pando.sql.internal.locks.LockWaitPolicy;
-import java.sql.Array;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows a long wait for a lock of PostgreSQL to its [LockWaitPolicy], and cancels it on demand. Thread-safe.
+/// Shows a store's long waits for locks of PostgreSQL to their [LockWaitPolicy], and cancels them on demand.
+/// Thread-safe.
 ///
 /// A write must keep its place in the queue of a busy lock, but meanwhile it holds its earlier locks. No timeout suits
 /// both a busy lock and one that stays locked. So another connection checks whether the lock changes hands.
+///
+/// Behind a pooler, the waits could take the connection that this check needs, and all others. [PoolerSlots] prevent
+/// that with a pooler of the usual size. With a smaller one, an overdue check cancels the waits, which needs none of
+/// the pooler's connections.
 final class LockWatch {
 
     private static final Logger log = LoggerFactory.getLogger(LockWatch.class);
 
-    private static final Duration FIRST_CHECK_DELAY = Duration.ofMillis(100);
+    /// The store makes at most one query in this time, however many transactions wait.
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
 
-    /// Also how long the queue may stand still while this transaction blocks another one. Two checks take less than
+    /// Also how long the queue may stand still while a transaction blocks another one. Two checks take less than
     /// the default `deadlock_timeout`, so in a deadlock the write usually gives way to the application.
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(300);
 
-    /// Each transaction has a lock of the type `virtualxid`. One of the type `tuple` is only the first place in a
-    /// row's queue. Not every waiter has one, and the row is then in one of the tables in which this transaction
-    /// locks rows.
-    private static final String WAIT = """
-        with recursive locks as (
-            select *, (locktype, database, relation, virtualxid, transactionid, classid, objid, objsubid)::text as id
-            from pg_locks where pid = {pid} or not granted or locktype = 'virtualxid'
-        ), ahead (pid) as (
-            select unnest(pg_blocking_pids({pid})) union select unnest(pg_blocking_pids(pid)) from ahead
-        ), wanted as (
-            select * from locks where not granted and (pid = {pid} or pid in (select pid from ahead))
-        )
-        select case
-                when locktype in ('tuple', 'transactionid') then concat('a row', ' of ' || coalesce(
-                    (select min(relation::regclass::text) from locks where pid = {pid} and locktype = 'tuple'),
-                    (select string_agg(distinct relation::regclass::text, ' or ') from locks
-                        where pid = {pid} and mode in ('RowShareLock', 'RowExclusiveLock')
-                            and pg_index_has_property(relation, 'index_scan') is null)))
-                when locktype = 'relation' then 'the table ' || relation::regclass
-                when locktype = 'advisory' and objsubid = 1
-                    then 'the advisory lock ' || (classid::bigint << 32 | objid::bigint)
-                else 'a lock of the type ' || locktype
-            end,
-            array(
-                select distinct virtualtransaction from locks join ahead using (pid)
-                where pid not in (select pid from wanted) order by 1),
-            (select count(distinct id) <= 1 from wanted where locktype <> 'tuple'),
-            exists (
-                select from locks own join locks other using (id)
-                where own.pid = {pid} and own.granted and own.locktype <> 'tuple'
-                    and other.pid <> {pid} and not other.granted),
-            array(select distinct virtualtransaction from locks)
-        from wanted where pid = {pid} and exists (select from ahead)
-        """;
+    private static final Duration POOLER_TIMEOUT = Duration.ofSeconds(1);
 
-    private final Transactions transactions;
-    private final Session session;
-    private final String query;
-    private final Lock checks;
-    private final LockWaitPolicy policy;
-    private final Runnable cancel;
-    private volatile boolean stopped;
-    private volatile boolean cancelled;
+    /// A transaction that may wait for locks.
+    final class Waiter {
 
-    /// @param checks lets all watches of a store use one connection at a time
-    /// @param session in its transaction, because a pooler may give each one another server process
-    LockWatch(Transactions transactions, Lock checks, Session session, LockWaitPolicy policy, Runnable cancel)
-            throws SQLException {
-        this.transactions = transactions;
-        this.session = session;
-        this.query = WAIT.replace(
-                "{pid}",
-                Sql.texts(session.connection(), PostgresControl.begin(Optional.empty()) + "; select pg_backend_pid()")
-                        .getFirst());
-        this.checks = checks;
-        this.policy = policy;
-        this.cancel = cancel;
-    }
+        private final int pid;
+        private final LockWaitPolicy policy;
+        private final Runnable cancelStatement;
+        private volatile long dueNanos = now() + TICK_INTERVAL.toNanos();
+        private volatile boolean stopped;
+        private volatile boolean cancelled;
 
-    void start() {
-        checkAfter(FIRST_CHECK_DELAY);
-    }
+        private Waiter(int pid, LockWaitPolicy policy, Runnable cancelStatement) {
+            this.pid = pid;
+            this.policy = policy;
+            this.cancelStatement = cancelStatement;
+        }
 
-    /// Waits for a cancellation that is under way, so that it hits no later statement.
-    synchronized void stop() {
-        stopped = true;
-    }
+        /// Waits for a cancellation that is under way, so that it hits no later statement.
+        synchronized void stop() {
+            stopped = true;
+        }
 
-    boolean hasCancelled() {
-        return cancelled;
-    }
+        boolean hasCancelled() {
+            return cancelled;
+        }
 
-    private void checkAfter(Duration delay) {
-        var _ = session.after(delay, "check a wait for a lock", this::check);
-    }
+        private void startCancel() {
+            var _ = host.scheduler().start("cancel a wait for a lock", this::cancel);
+        }
 
-    private void check() {
-        if (!stopped) {
-            if (givesUp()) {
-                cancel();
+        private synchronized void cancel() {
+            if (!stopped) {
+                cancelled = true;
+                cancelStatement.run();
             }
-            checkAfter(CHECK_INTERVAL);
         }
     }
 
-    private boolean givesUp() {
-        checks.lock();
+    private final Host host;
+    private final Transactions transactions;
+    private final IntSupplier poolerSlots;
+
+    /// A tick is scheduled exactly while there are any.
+    private final Set<Waiter> waiters = new LinkedHashSet<>();
+
+    private boolean isChecking;
+    private long checkDeadlineNanos;
+    private volatile boolean isBehindPooler;
+
+    LockWatch(Host host, Transactions transactions, IntSupplier poolerSlots) {
+        this.host = host;
+        this.transactions = transactions;
+        this.poolerSlots = poolerSlots;
+    }
+
+    /// Starts to watch a transaction. Empty if it must not wait, because all [PoolerSlots] are taken.
+    ///
+    /// @param session in its transaction, because a pooler may give each one another server process
+    Optional<Waiter> admit(Session session, LockWaitPolicy policy, Runnable cancelStatement) throws SQLException {
+        String query = PostgresControl.begin(Optional.empty()) + "; select pg_backend_pid()";
+        int pid = Integer.parseInt(Sql.texts(session.connection(), query).getFirst());
+        isBehindPooler = session.isBehindPooler(pid);
+        if (isBehindPooler
+                && !policy.isGuaranteed()
+                && !PoolerSlots.tryAcquire(session.connection(), poolerSlots.getAsInt())) {
+            return Optional.empty();
+        }
+        var waiter = new Waiter(pid, policy, cancelStatement);
+        synchronized (this) {
+            if (waiters.isEmpty()) {
+                scheduleTick();
+            }
+            waiters.add(waiter);
+        }
+        return Optional.of(waiter);
+    }
+
+    /// Empty unless the latest wait went through a pooler.
+    OptionalInt poolerSlots() {
+        return isBehindPooler ? OptionalInt.of(poolerSlots.getAsInt()) : OptionalInt.empty();
+    }
+
+    private void scheduleTick() {
+        var _ = host.scheduler().at(now() + TICK_INTERVAL.toNanos(), this::tick);
+    }
+
+    private synchronized void tick() {
+        waiters.removeIf(waiter -> waiter.stopped);
+        if (waiters.isEmpty()) {
+            return;
+        }
+        scheduleTick();
+        long now = now();
+        List<Waiter> due =
+                waiters.stream().filter(waiter -> now - waiter.dueNanos >= 0).toList();
+        if (!isChecking && !due.isEmpty()) {
+            isChecking = true;
+            checkDeadlineNanos = now + POOLER_TIMEOUT.toNanos();
+            due.forEach(waiter -> waiter.dueNanos = now + CHECK_INTERVAL.toNanos());
+            var _ = host.scheduler().start("check the waits for locks", () -> check(due));
+        } else if (isChecking && isBehindPooler && now - checkDeadlineNanos >= 0) {
+            for (Waiter waiter : due) {
+                waiter.dueNanos = now + CHECK_INTERVAL.toNanos();
+                waiter.policy.onPoolerExhausted();
+                waiter.startCancel();
+            }
+        }
+    }
+
+    private void check(List<Waiter> due) {
         try {
-            return !stopped && policy.givesUp(read(), session.nanos());
-        } finally {
-            checks.unlock();
-        }
-    }
-
-    private synchronized void cancel() {
-        if (!stopped) {
-            cancelled = true;
-            cancel.run();
-        }
-    }
-
-    /// Empty if the transaction waits for no lock.
-    private Optional<LockWait> read() {
-        try {
-            return transactions.read((connection, _) -> {
-                try (var statement = connection.createStatement();
-                        var row = statement.executeQuery(query)) {
-                    return row.next() ? Optional.of(waitOf(row)) : Optional.empty();
+            long start = now();
+            Map<Integer, LockWait> waits =
+                    read(due.stream().map(waiter -> waiter.pid).distinct().toList());
+            long end = now();
+            for (Waiter waiter : due) {
+                // After a slow query, the next one would follow too soon to show that a queue stands still.
+                if (end - start > TICK_INTERVAL.toNanos()) {
+                    waiter.dueNanos = end + CHECK_INTERVAL.toNanos();
                 }
-            });
-        } catch (Transactions.Failure e) {
-            log.debug("a write waits for a shorter time, because pg_locks cannot be read: {}", e.getMessage());
-            return Optional.of(LockWait.UNKNOWN);
+                if (!waiter.stopped && waiter.policy.givesUp(Optional.ofNullable(waits.get(waiter.pid)), end)) {
+                    waiter.startCancel();
+                }
+            }
+        } finally {
+            synchronized (this) {
+                isChecking = false;
+            }
         }
     }
 
-    private static LockWait waitOf(ResultSet row) throws SQLException {
-        return new LockWait(
-                row.getString(1), texts(row.getArray(2)), row.getBoolean(3), row.getBoolean(4), texts(row.getArray(5)));
+    private Map<Integer, LockWait> read(List<Integer> pids) {
+        try {
+            return transactions.read((connection, _) -> LockQuery.read(connection, pids));
+        } catch (Transactions.Failure e) {
+            log.debug("writes wait for a shorter time, because pg_locks cannot be read: {}", e.getMessage());
+            return pids.stream().collect(Collectors.toMap(pid -> pid, _ -> LockWait.UNKNOWN));
+        }
     }
 
-    private static List<String> texts(Array array) throws SQLException {
-        return List.of((String[]) array.getArray());
+    private long now() {
+        return host.clock().nanos();
     }
 }

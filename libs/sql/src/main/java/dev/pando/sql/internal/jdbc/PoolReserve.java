@@ -2,7 +2,6 @@ package dev.pando.sql.internal.jdbc;
 
 import dev.pando.core.spi.Host;
 import dev.pando.core.spi.Scheduler;
-import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
@@ -129,10 +128,10 @@ final class PoolReserve implements Sessions {
         return use == Use.LOCK_WAIT ? borrowBesideReserve() : await(use);
     }
 
-    LockWaitLimit lockWaitLimit() {
+    ConnectionBudget budget() {
         lock.lock();
         try {
-            return budget.lockWaitLimit();
+            return budget;
         } finally {
             unlock();
         }

@@ -58,14 +58,20 @@ record PostgresDriver(PGConnection driver, int prepareThreshold) {
         };
     }
 
-    /// Whether the connection has one server session for its whole life. A pooler that exchanges sessions has to
-    /// invent the process id that it reports at the login. Call this between two transactions.
+    /// A pooler that exchanges sessions has to invent the process id that it reports at the login.
+    ///
+    /// @param serverPid the result of `pg_backend_pid()`
+    boolean isBehindPooler(int serverPid) {
+        return serverPid != driver.getBackendPID();
+    }
+
+    /// Whether the connection has one server session for its whole life. Call this between two transactions.
     boolean keepsItsSession(Connection connection) throws SQLException {
         Boolean keeps = KEEPS_SESSION.get(driver);
         if (keeps == null) {
             String process = Sql.text(connection, "select pg_backend_pid()");
             connection.rollback();
-            keeps = process.equals(Integer.toString(driver.getBackendPID()));
+            keeps = !isBehindPooler(Integer.parseInt(process));
             KEEPS_SESSION.put(driver, keeps);
         }
         return keeps;

@@ -6,7 +6,6 @@ import dev.pando.sql.internal.locks.LockWaitLimit;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
 
 /// The [Database] of the store of entities, on top of [Transactions].
@@ -17,13 +16,17 @@ public final class RetryingDatabase implements Database {
     private final SessionCache sessions;
     private final Transactions transactions;
     private final DatabaseIdentity identity;
-    private final ReentrantLock lockChecks = new ReentrantLock(true);
+    private final LockWatch lockWatch;
     private volatile boolean closed;
 
     public RetryingDatabase(DataSource source) {
         this.sessions = new SessionCache(NodeDatabase.HOST, source, ConnectionBudget.UNPOOLED_IDLE_MAX);
         this.transactions = new Transactions(source, sessions, true);
         this.identity = new DatabaseIdentity(transactions);
+        this.lockWatch = new LockWatch(
+                NodeDatabase.HOST,
+                transactions,
+                () -> budget().map(ConnectionBudget::poolerSlots).orElse(PoolerSlots.DEFAULT_COUNT));
     }
 
     /// Why the database confirms commits that are not on the disk, and what to do about it; empty if it does not.
@@ -56,7 +59,7 @@ public final class RetryingDatabase implements Database {
     @Override
     public <T> T runAfter(ApplicationSql first, Work<T> work) throws ApplicationSql.Failure {
         try {
-            return new ApplicationTransaction(first, transactions, lockChecks).run(work);
+            return new ApplicationTransaction(first, transactions, lockWatch).run(work);
         } catch (Transactions.Failure e) {
             throw translate(e);
         }
@@ -64,9 +67,14 @@ public final class RetryingDatabase implements Database {
 
     @Override
     public LockWaitLimit lockWaitLimit() {
+        LockWaitLimit own = budget().map(ConnectionBudget::lockWaitLimit).orElse(LockWaitLimit.DEFAULT);
+        return new LockWaitLimit(own.connections(), own.poolSize(), lockWatch.poolerSlots());
+    }
+
+    private Optional<ConnectionBudget> budget() {
         return transactions.source() instanceof NodeDatabase node && node.sessions() instanceof PoolReserve reserve
-                ? reserve.lockWaitLimit()
-                : LockWaitLimit.DEFAULT;
+                ? Optional.of(reserve.budget())
+                : Optional.empty();
     }
 
     @Override

@@ -111,6 +111,11 @@ public final class Session implements AutoCloseable {
         return !DRIVER_CONNECTIONS.contains(connection.getClass().getName());
     }
 
+    /// See [PostgresDriver#isBehindPooler].
+    boolean isBehindPooler(int serverPid) {
+        return postgres.isPresent() && postgres.get().isBehindPooler(serverPid);
+    }
+
     /// Why the database confirms commits that are not on the disk, and what to do about it; empty if it does not.
     public Optional<String> durabilityProblem() throws SQLException {
         return control.durabilityProblem(connection);

@@ -41,7 +41,10 @@ final class WriteStatements {
 
     private static final int SCRIPT_PARAMETERS_MAX = Short.MAX_VALUE;
 
-    /// The rollback defers the constraints again, and undoes their triggers.
+    /// Runs each deferred trigger once. It would also defer a constraint that is `deferrable initially immediate`.
+    private static final String CHECK_CONSTRAINTS = "set constraints all immediate; set constraints all deferred";
+
+    /// The rollback restores the mode of each constraint. But it also arms the triggers of all earlier parts again.
     private static final String TRY_CONSTRAINTS =
             "savepoint pando_check; set constraints all immediate; rollback to pando_check";
 
@@ -56,6 +59,7 @@ final class WriteStatements {
     private final Product product;
     private final boolean isShared;
     private @Nullable String running;
+    private @Nullable String constraintCheck;
 
     /// @param operations all of the transaction
     WriteStatements(Operation.Writes writes, List<Operation> operations, Product product) {
@@ -118,9 +122,12 @@ final class WriteStatements {
 
     private ApplicationSql.Steps asCheckedPart(List<Write> sql, boolean isFirst) {
         return connection -> {
+            if (constraintCheck == null) {
+                constraintCheck = areAllInitiallyDeferred(connection) ? CHECK_CONSTRAINTS : TRY_CONSTRAINTS;
+            }
             runInSteps(connection, sql);
             try {
-                Sql.execute(connection, TRY_CONSTRAINTS);
+                Sql.execute(connection, constraintCheck);
             } catch (SQLException e) {
                 // A part whose check has met a lock may be the one at fault, so it must not share again.
                 throw isFirst || !SqlErrors.isConflict(e)
@@ -128,6 +135,13 @@ final class WriteStatements {
                         : new SQLNonTransientException("its deferred constraints need a transaction of their own");
             }
         };
+    }
+
+    /// Whether the catalog shows that each deferrable constraint starts as deferred.
+    private static boolean areAllInitiallyDeferred(Connection connection) throws SQLException {
+        return Boolean.parseBoolean(Sql.text(connection, "select has_table_privilege('pg_constraint', 'select')::text"))
+                && Sql.texts(connection, "select 1 from pg_constraint where condeferrable and not condeferred limit 1")
+                        .isEmpty();
     }
 
     /// @param skipped by the positions of the operations
