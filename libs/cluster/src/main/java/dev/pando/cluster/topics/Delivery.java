@@ -1,6 +1,7 @@
 package dev.pando.cluster.topics;
 
 import dev.pando.core.internal.ProcessAccess.BroadcastId;
+import dev.pando.core.internal.WireAccess;
 import dev.pando.core.spi.TraceContext;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ record Delivery(
         return new Delivery(
                 message,
                 bytes,
-                OVERHEAD_BYTES + Math.max(bytes, HeapSize.of(message)),
+                OVERHEAD_BYTES + Math.max(bytes, WireAccess.get().heapOf(message)),
                 published.id(),
                 published.context());
     }

@@ -138,6 +138,9 @@ public abstract class WireAccess {
     /// immutable, and has no unknown fields.
     public abstract OptionalLong heapIfReusable(Codec codec, StateFormat<Object> format, Object state);
 
+    /// The estimated heap of any value that a codec has just read.
+    public abstract long heapOf(Object value);
+
     public abstract Describer describer(Codec codec, Naming naming);
 
     /// Lets a generic root have the type arguments with which `owner` passes it to a supertype.

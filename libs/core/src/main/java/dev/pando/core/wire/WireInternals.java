@@ -46,6 +46,11 @@ final class WireInternals extends WireAccess {
     }
 
     @Override
+    public long heapOf(Object value) {
+        return HeapSize.of(value);
+    }
+
+    @Override
     public Describer describer(Codec codec, Naming naming) {
         return new ShapeDescriber(codec.shapes(), naming);
     }

@@ -10,7 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -59,13 +59,13 @@ final class SupervisorMeters {
 
     private static synchronized void addObserver(
             DistributedSupervisor supervisor, MeterRegistry registry, CallObserver timers) {
-        Map<MeterRegistry, CallObserver> all = new HashMap<>();
+        Map<MeterRegistry, CallObserver> all = new LinkedHashMap<>();
         if (SupervisorAccess.callObserver(supervisor).orElse(null) instanceof CallTimers bound) {
             all.putAll(bound.byRegistry());
         }
         all.keySet().removeIf(MeterRegistry::isClosed);
         all.put(registry, timers);
-        SupervisorAccess.observeCalls(supervisor, new CallTimers(Map.copyOf(all)));
+        SupervisorAccess.observeCalls(supervisor, new CallTimers(all));
     }
 
     private static void bindCalls(DistributedSupervisor supervisor, MeterRegistry registry, Tags tags) {

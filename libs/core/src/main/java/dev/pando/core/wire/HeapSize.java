@@ -1,4 +1,4 @@
-package dev.pando.cluster.topics;
+package dev.pando.core.wire;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Estimates the heap that a deserialized message takes. No factor on its serialized size would do: a text takes
-/// about the same, and a list of small records over ten times as much.
+/// about the same, and a list of small records over ten times as much. Unlike [Immutability], it covers mutable
+/// values, and calls no accessor of the application.
 final class HeapSize {
 
     private static final int HEADER_BYTES = 16;
