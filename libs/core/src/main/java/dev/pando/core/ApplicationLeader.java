@@ -119,7 +119,6 @@ final class ApplicationLeader {
 
     private ApplicationOutcome kill(Duration time) {
         List<LocalProcess> left = descendants(node, Self.pid());
-        node.lifecycle().drain().expire();
         left.forEach(LocalProcess::kill);
         return new ApplicationOutcome.CutShort("not stopped within " + LogText.time(time), names(left));
     }

@@ -1,7 +1,9 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.ProcessTable;
 import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.spi.TraceContext;
 import dev.pando.core.wire.TypeArguments;
 import java.util.ArrayDeque;
@@ -118,6 +120,10 @@ final class ProcessRunner {
         if (requested.isEmpty() && reason.abnormal()) {
             CrashLog.write(process, thrown);
             process.node.crashed(process, reason);
+        } else if (requested.isPresent()
+                && process.behaviour instanceof Handoff
+                && reason instanceof ExitReason.Shutdown) {
+            ProcessAccess.get().report(process.node, new WorkerNotice.Signalled(process.pid, reason));
         }
         return reason;
     }

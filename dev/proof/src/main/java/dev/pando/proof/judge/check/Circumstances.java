@@ -155,7 +155,7 @@ final class Circumstances {
     /// The time from a signal until a sound node is ready that outlasts the shutdown.
     private double waitForSuccessor(Span stop) {
         return reached(Phase.READY)
-                .filter(ready -> history.timeOf(ready.instance(), Phase.CONNECTED) <= stop.from())
+                .filter(ready -> Math.min(ready.millis(), history.timeOf(ready.instance(), Phase.KNOWN)) <= stop.from())
                 .filter(ready -> Stream.of(Phase.SIGNALLED, Phase.EXITED, Phase.BROKEN)
                         .allMatch(phase -> history.timeOf(ready.instance(), phase) > stop.to()))
                 .filter(ready -> !new Span(

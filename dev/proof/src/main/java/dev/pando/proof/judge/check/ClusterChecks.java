@@ -30,6 +30,8 @@ final class ClusterChecks {
 
     /// `docker stop` kills a node a second later.
     private static final int IDLE_STOP_MILLIS_MAX = 9_000;
+    /// Casts get 5 s more after a missed deadline.
+    private static final int OVERRUN_MILLIS_MAX = 5_000 + Circumstances.SLACK_MILLIS;
     /// A subscription closes after 5 s beyond its `backlogMax`.
     private static final int BACKLOG_MILLIS_MAX = 10_000;
     /// A new node halts after the restores of so many workers have failed.
@@ -168,8 +170,7 @@ final class ClusterChecks {
     private Stream<Harm> stops() {
         return circumstances.stops.stream()
                 .filter(stop -> idleMillis(stop) > IDLE_STOP_MILLIS_MAX
-                        || stop.span().length()
-                                > plan.get(Option.DEADLINE, plan.graceMillis()) + Circumstances.MAILBOX_WAIT_MILLIS)
+                        || stop.span().length() > plan.get(Option.DEADLINE, plan.graceMillis()) + OVERRUN_MILLIS_MAX)
                 .map(stop -> new Harm(
                         Rule.SLOW_STOP,
                         circumstances.disruption(stop.span()).or(() -> Excuse.CRASH.when(hasCrashes(stop))),

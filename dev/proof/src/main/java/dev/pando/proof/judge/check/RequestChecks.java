@@ -181,7 +181,9 @@ final class RequestChecks {
             return Harm.of(
                     Rule.LOST_CAST,
                     cast,
-                    disruption(queued).or(() -> Excuse.UNDELIVERED_CASTS.when(isBehindWork && hasWaited)));
+                    disruption(queued)
+                            .or(() -> Excuse.UNDELIVERED_CASTS.when(
+                                    hasWaited && (isBehindWork || queued.length() < Circumstances.SLACK_MILLIS))));
         });
     }
 

@@ -39,6 +39,8 @@ public sealed interface Event {
         /// Has booted a build whose `restore` throws.
         BROKEN,
         CONNECTED,
+        /// Has a connection to each sound node.
+        KNOWN,
         READY,
         DRAINED,
         UNDRAINED,

@@ -149,6 +149,10 @@ final class Instance {
     private void probe() {
         awaitInProcess(() -> !tree.cluster.nodes().isEmpty() || peers().isEmpty());
         reach(Phase.CONNECTED);
+        Self.spawn(() -> {
+            awaitInProcess(() -> tree.cluster.nodes().containsAll(peers()));
+            reach(Phase.KNOWN);
+        });
         awaitInProcess(() -> hasStarted);
         Self.sleep(ofMillis(plan.get(Option.DISCOVERY) + (plan.has(Option.SILENT_HOST) ? SILENT_HOST_MILLIS : 0)));
         awaitInProcess(() -> tree.supervisors.stream().allMatch(this::hasMetPeers));

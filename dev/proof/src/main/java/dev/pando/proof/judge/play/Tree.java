@@ -51,7 +51,6 @@ final class Tree {
 
     private static final Name PRICES = new Name("prices");
     private static final Duration SERVICE_TIMEOUT = Duration.ofSeconds(60);
-    private static final Duration COLLECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration UPDATE_INTERVAL = ofMillis(200);
     private static final int BACKLOG_MAX = 20;
     /// The manual asks to start what workers need before their supervisor, if the tree takes 3 s to start.
@@ -207,7 +206,7 @@ final class Tree {
     }
 
     private void collect(String id, Pid worker) {
-        List<Long> writes = Self.call(worker, new Worker.Read(), COLLECT_TIMEOUT);
+        List<Long> writes = Self.call(worker, new Worker.Read(), Clients.LONG_TIMEOUT);
         world.record(new Collected(instance.at(), id, writes));
     }
 

@@ -250,11 +250,6 @@ public final class NodeDrain {
         return run(deadline(defaultDeadline), Duration.ZERO);
     }
 
-    /// Notes that the deadline has passed, so that a later run with a longer default waits for nothing.
-    public void expire() {
-        spentNanos.set(nanos(Node.FOREVER));
-    }
-
     /// Drains only the parts under a supervisor that is about to stop. If the whole node has been drained, this
     /// resumes its deadline instead.
     public void runForTree(Pid supervisor, Duration deadline) {

@@ -12,6 +12,9 @@ public sealed interface WorkerNotice extends Notice {
     /// The state of a losing copy is lost, because the worker could not read or merge it.
     record MergeFailed(Pid worker, ExitReason reason) implements WorkerNotice {}
 
+    /// An exit signal is ending a worker with `Handoff`, so even a `Shutdown` is not its own decision.
+    record Signalled(Pid worker, ExitReason reason) implements WorkerNotice {}
+
     /// A topic has closed the worker's subscription as too slow.
     record Unsubscribed(Pid worker, String topic, String why) implements WorkerNotice {}
 

@@ -347,6 +347,11 @@ public final class LocalChildren {
             switch (notice) {
                 case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
                     lostStates.count(id, Loss.mergeFailed(reason));
+                case WorkerNotice.Signalled(Pid _, ExitReason reason) ->
+                    records.mine(new Payload(id))
+                            .filter(entry ->
+                                    entry.serves() && entry.spec().restart().after(reason))
+                            .ifPresent(entry -> local(entry.key()).loss = Optional.of(Loss.crashed(node, reason)));
                 case WorkerNotice.Terminating(Pid worker) ->
                     Self.sendAfter(
                             records.get(new Payload(id)).orElseThrow().spec().shutdown(),
