@@ -263,13 +263,16 @@ final class Departure {
     ///
     /// @param rest has no answers yet
     PackedState close(Suspend order, PackedState rest, @Nullable Answers answers, @Nullable Object state) {
-        Map<Ref, Pid> relays = answers != null && order.when().orElseThrow().relaysReplies()
+        Map<Ref, Pid> relays = answers != null && order.when().orElseThrow().isTargetCurrent()
                 ? LateReplies.startRelays(self, answers, state)
                 : Map.of();
         List<PackedState.Answer> kept = answers == null ? List.of() : answers.pack();
         cancelTimer();
         stage = isClosed() ? stage : new Closed(order, relays);
-        return new PackedState(rest.state(), kept, rest.subscriber(), rest.broadcasts(), relays);
+        return rest.with(
+                kept,
+                relays,
+                self.trapsExits() && (self.behaviour instanceof Handoff || self.behaviour instanceof DurableServer));
     }
 
     boolean skipsRounds() {

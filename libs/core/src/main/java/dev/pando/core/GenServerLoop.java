@@ -7,6 +7,7 @@ import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.internal.server.StopRequest;
 import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Payload;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +78,10 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
+    private void inheritTrapping(@Nullable Object inherited) {
+        self.trapExits(PackedState.in(inherited).trapsExits());
+    }
+
     private void beginDurable(DurableServer<M, S> durableServer) throws Exception {
         if (server instanceof Handoff<?, ?>) {
             throw new IllegalArgumentException(
@@ -89,12 +94,20 @@ final class GenServerLoop<M, S> implements Loop {
         DurableState<S> made = new DurableState<>(durableServer, self, durability, opened.session());
         durable = made;
         answers = made.answers();
+        if (self.isWorker()) {
+            inheritTrapping(self.mailbox.poll(PackedState::hasOnlyReplies));
+        }
         state = made.begin(opened.content());
+        self.node
+                .runner()
+                .handoffWarnings
+                .durableStarted(self, opened.content().state().isPresent());
     }
 
     private void beginMovable(StateTransfer<S> movable) throws Exception {
         Object inherited = self.mailbox.poll(Inheritance.class::isInstance);
         if (inherited instanceof Inheritance.Of(Exported exported) && !PackedState.hasOnlyReplies(inherited)) {
+            inheritTrapping(inherited);
             state = movable.restore(exported);
         } else {
             state = server.init();
@@ -122,6 +135,7 @@ final class GenServerLoop<M, S> implements Loop {
         for (Object item : items) {
             for (Object next = self.takeContinuation(); next != null; next = self.takeContinuation()) {
                 dispatch(TimerMessage.unwrap(next));
+                suspendIfUrgent();
             }
             dispatch(item);
             advanceDeparture(item);
@@ -526,11 +540,11 @@ final class GenServerLoop<M, S> implements Loop {
 
     /// Runs between two messages.
     private void advanceDeparture(Object handled) throws Exception {
+        suspendIfUrgent();
         Departure leaving = departure;
         if (leaving == null) {
             return;
         }
-        suspendIfUrgent(leaving);
         leaving.afterHandling(handled);
         dispatchAll(leaving.takeReleased());
         if (transfer == null && self.hasContinuation() && leaving.isOverdue()) {
@@ -541,13 +555,16 @@ final class GenServerLoop<M, S> implements Loop {
         }
     }
 
-    private void suspendIfUrgent(Departure leaving) throws Exception {
-        HandOver.Order.Suspend order = leaving.urgent.get();
+    private void suspendIfUrgent() throws Exception {
+        if (transfer != null) {
+            transfer.trackChain();
+        }
+        Departure leaving = departure;
+        HandOver.Order.Suspend order = leaving == null ? null : leaving.urgent.get();
         if (order == null || suspension != null) {
             return;
         }
-        // Continuations may never end. Without a state to export, they get as long as replies.
-        if (self.hasContinuation() && (transfer != null || !leaving.isPastReplies(order))) {
+        if (self.hasContinuation() && !mayInterruptChain(order)) {
             return;
         }
         // The supervisor counts the states that it has sent for merging as part of the exported one.
@@ -555,6 +572,15 @@ final class GenServerLoop<M, S> implements Loop {
             dispatch(merge);
         }
         dispatch(order);
+    }
+
+    /// Continuations may never end. Without a state to export, they get as long as replies.
+    private boolean mayInterruptChain(HandOver.Order.Suspend order) {
+        if (transfer == null) {
+            return departure().isPastReplies(order);
+        }
+        boolean owesReplies = self.hasOpen() || (answers != null && answers.areOwed());
+        return transfer.chain().orElseThrow().yieldsTo(order, owesReplies);
     }
 
     private @Nullable Object pollMerge() {
@@ -569,7 +595,7 @@ final class GenServerLoop<M, S> implements Loop {
             case HandOver.Order.EndHold _ -> departure().endHold(answers).ifPresent(free -> suspend(free, current));
             case HandOver.Order.Recheck _ -> departure().recheck(answers).ifPresent(free -> suspend(free, current));
             case HandOver.Order.Resume(Ref id) -> departure().cancel(id);
-            case HandOver.Order.Release _ -> {}
+            case HandOver.Order.Release _, HandOver.Order.Vacate _ -> {}
             case HandOver.Order.Retire(ExitReason reason)
             when self.trapsExits() -> {
                 ProcessAccess.get().report(self.node, new WorkerNotice.Terminating(self.pid));
@@ -591,10 +617,23 @@ final class GenServerLoop<M, S> implements Loop {
         }
         HandOver.Outcome outcome = export(order, current, leaving);
         if (transfer != null
+                && transfer.chain().isPresent()
+                && outcome instanceof HandOver.Outcome.Refused(ExitReason reason)
+                && !(reason instanceof ExitReason.Overloaded)) {
+            // The state may be fit for an export again at the end of the chain.
+            transfer.chain().orElseThrow().markExportFailed();
+            expedite(order);
+            return;
+        }
+        if (transfer != null
                 && suspension == null
                 && (outcome instanceof HandOver.Outcome.Taken || order.isBeforeStop())) {
-            suspension = Suspension.begin(order, server, self, transfer, leaving);
+            suspension = Suspension.begin(order, outcome, server, self, transfer, leaving);
         }
+        answer(order, outcome);
+    }
+
+    private void answer(HandOver.Order.Suspend order, HandOver.Outcome outcome) {
         self.node.send(order.asking(), new HandOver.Suspended(self.pid, order.id(), outcome));
     }
 
@@ -629,7 +668,9 @@ final class GenServerLoop<M, S> implements Loop {
                 dispatchAll(deferred);
             }
             case HandOver.Order.Suspend order
-            when order.isBeforeStop() && !since.hasMoved() && !since.isPending(order.id()) -> suspend(order, state);
+            when order.isBeforeStop() && !since.hasMoved() && !since.isPending(order.id()) ->
+                since.onlyExport().ifPresentOrElse(export -> answer(order, export), () -> suspend(order, state));
+            case HandOver.Order.Vacate(Duration timeout) -> since.vacate(state, timeout);
             case HandOver.Order.Release(Ref id, Pid successor)
             when since.isPending(id) -> {
                 since.release(successor, state);
@@ -644,7 +685,7 @@ final class GenServerLoop<M, S> implements Loop {
 
     @SuppressWarnings("NullAway") // as in `dispatch`
     private void stopSuspended(Suspension<S> since, ExitReason reason) throws Exception {
-        since.exitIfMoved();
+        since.exitIfTerminated(reason);
         terminate(reason, state);
         throw new ExitException(reason);
     }

@@ -43,6 +43,9 @@ public final class HandOver {
         /// Ends a server without [Handoff].
         record Retire(ExitReason reason) implements Order {}
 
+        /// See [Suspension#vacate].
+        record Vacate(Duration timeout) implements Order {}
+
         record Resume(Ref id) implements Order {}
 
         record Release(Ref id, Pid successor) implements Order {}
@@ -80,7 +83,7 @@ public final class HandOver {
     public interface NameArbiter {
 
         /// Decides the outcome for a starting child whose name is taken. Runs in the process that claims the name:
-        /// the child, or a process in the child's supervision tree.
+        /// the child, a helper of a [Handoff], or a process in their supervision trees.
         ///
         /// @param claim tries again to register the name
         Registration taken(Pid child, Via name, Pid holder, Supplier<Registration> claim);
@@ -98,7 +101,7 @@ public final class HandOver {
             return outcome;
         }
         LocalProcess parent = child.parent().orElse(null);
-        while (parent != null && parent.behaviour instanceof Supervisor) {
+        while (parent != null && (parent.behaviour instanceof Supervisor || parent.behaviour instanceof Handoff)) {
             child = parent;
             parent = child.parent().orElse(null);
         }

@@ -11,7 +11,7 @@ package dev.pando.core;
 /// ```
 ///
 /// Use [AsIs] if the state is serializable. If it holds something that is not, such as a connection, implement
-/// [#export] and [#restore] yourself.
+/// [#export] and [#restore] yourself. `restore` runs before the old process ends; an [ExclusiveHandoff] reverses that.
 ///
 /// A child of a `DistributedSupervisor` moves when its node shuts down gracefully, or on request. After a crash of
 /// the node there is no state to move.
@@ -23,9 +23,11 @@ package dev.pando.core;
 /// call's handler has linked. A callback may answer a router's call even after the move. A call that needs the old
 /// process fails with an [ExitReason.Other]. No request runs again.
 ///
-/// The move transfers only the state and the answers to requests with an id ([Node#callOnce]). The successor can
-/// change the state's lists, sets and maps. Set up names, subscriptions, links, monitors and timers again in
-/// [#restore]. Unhandled timer messages are dropped.
+/// The move transfers the state, the answers to requests with an id ([Node#callOnce]), and [Self#trapExits]. A chain of
+/// [Self#continueWith] that has run for 4 seconds takes its next step along, unless `restore` sets another one.
+///
+/// The successor can change the state's lists, sets and maps. Set up names, subscriptions, links, monitors and timers
+/// again in [#restore]. Unhandled timer messages are dropped.
 ///
 /// The process releases its names in cluster-wide registries once its state is exported, so that `restore` can claim
 /// them. If the move fails, it claims them again, with new tokens, before it handles the next message.

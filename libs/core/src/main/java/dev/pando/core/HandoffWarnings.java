@@ -5,6 +5,7 @@ import dev.pando.core.wire.TypeArguments;
 import dev.pando.core.wire.WireException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +21,57 @@ final class HandoffWarnings {
     private final Set<Class<?>> stateChecked = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> restoreChecked = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> timersChecked = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> stepsChecked = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> placeChecked = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> trappingInInit = ConcurrentHashMap.newKeySet();
 
     /// Runs in a server whose `init` has just returned.
     void initialized(LocalProcess server, @Nullable Object state) {
         if (server.isWorker() && server.behaviour instanceof Handoff.AsIs<?>) {
             checkState(server, state);
             checkRestore(server);
+        }
+        Class<?> type = server.behaviour.getClass();
+        workerAbove(server)
+                .filter(_ -> placeChecked.add(type))
+                .ifPresent(worker -> log.warn(
+                        "{} implements Handoff, which has no effect below the worker {}: it will lose its state when"
+                                + " that moves. Make it the worker itself, and start the other processes from it with"
+                                + " Self.startLink",
+                        type.getName(),
+                        worker.labelWithId()));
+    }
+
+    private static Optional<LocalProcess> workerAbove(LocalProcess process) {
+        return process.isWorker()
+                ? Optional.empty()
+                : process.parent().flatMap(parent -> parent.isWorker() ? Optional.of(parent) : workerAbove(parent));
+    }
+
+    /// Runs in a durable server whose `init` or `restore` has just returned. Only a move passes its trapping on.
+    void durableStarted(LocalProcess server, boolean isRestored) {
+        Class<?> type = server.behaviour.getClass();
+        boolean losesTrapping = isRestored
+                ? !server.trapsExits() && trappingInInit.contains(type)
+                : server.trapsExits()
+                        && trappingInInit.add(type)
+                        && WireAccess.get().declaringClass(type, "restore", Object.class) == DurableServer.class;
+        if (losesTrapping && server.isWorker() && restoreChecked.add(type)) {
+            log.warn(
+                    "{} traps exits only in init. After a crash or a passivation, restore runs instead, and a shutdown"
+                            + " then skips terminate. Call Self.trapExits(true) in restore too",
+                    type.getName());
+        }
+    }
+
+    void stepReplaced(LocalProcess server, Class<?> pending, Class<?> own) {
+        if (stepsChecked.add(pending)) {
+            log.warn(
+                    "{} has moved before its step {}, which will not run, because restore continues with {}. Resume the"
+                            + " work from there, or do that part in restore itself",
+                    server.labelWithId(),
+                    pending.getSimpleName(),
+                    own.getSimpleName());
         }
     }
 

@@ -583,6 +583,17 @@ final class LocalProcess extends ProcessExecution {
         }
     }
 
+    /// Frees the names that a successor on this node would need.
+    void freeLocalNames() {
+        List<Runnable> endings;
+        synchronized (this) {
+            endings = holdings == null
+                    ? List.of()
+                    : holdings.removeAll(key -> key instanceof Name || key instanceof Via(LocalRegistry _, Object _));
+        }
+        endings.forEach(Runnable::run);
+    }
+
     /// How many names and keys the process has to free when it exits.
     synchronized int claims() {
         return holdings == null ? 0 : holdings.endings().size();

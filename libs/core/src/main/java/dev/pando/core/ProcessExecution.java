@@ -169,6 +169,10 @@ abstract sealed class ProcessExecution implements Runnable, Mailbox.Owner, WaitT
         return next;
     }
 
+    final @Nullable Object continuation() {
+        return continuation;
+    }
+
     final boolean hasContinuation() {
         return continuation != null;
     }

@@ -102,6 +102,20 @@ final class ProcessInternals extends ProcessAccess {
     }
 
     @Override
+    public boolean mayHoldSomething(Node node, Pid worker) {
+        LocalProcess process = node.here(worker);
+        return process != null
+                && (hasCleanup(process.behaviour)
+                        || !process.relations().watchers().isEmpty()
+                        || !process.relations().links().stream().allMatch(process::isParent));
+    }
+
+    @Override
+    public void vacate(Node node, Pid worker, Duration timeout) {
+        node.deliverHere(worker, new HandOver.Order.Vacate(timeout));
+    }
+
+    @Override
     public boolean wouldInterrupt(Node node, Pid server) {
         LocalProcess process = node.here(server);
         return process != null

@@ -31,6 +31,8 @@ final class StateTransfer<S> {
     private final Handoff<S, Object> handoff;
     final BroadcastFilter broadcasts;
 
+    private @Nullable StepChain chain;
+
     /// Set once the server has moved. Any thread may read it.
     volatile @Nullable Pid successor;
 
@@ -65,7 +67,9 @@ final class StateTransfer<S> {
                 List.of(),
                 self.hasRegistrations() ? Optional.of(self.pid) : Optional.empty(),
                 broadcasts.export(),
-                Map.of());
+                Map.of(),
+                false,
+                StepChain.pack(self));
     }
 
     S restore(Exported exported) throws Exception {
@@ -73,7 +77,24 @@ final class StateTransfer<S> {
             packed.subscriber().ifPresent(predecessor -> broadcasts.restore(predecessor, packed.broadcasts()));
         }
 
-        return handoff.restore(checked(stateIn(exported)), exported.version());
+        S restored = handoff.restore(checked(stateIn(exported)), exported.version());
+        if (exported.state().value() instanceof PackedState packed) {
+            packed.nextStep().ifPresent(step -> StepChain.resume(self, step));
+        }
+        return restored;
+    }
+
+    /// Runs between two callbacks.
+    void trackChain() {
+        if (!self.hasContinuation()) {
+            chain = null;
+        } else if (chain == null) {
+            chain = new StepChain(self);
+        }
+    }
+
+    Optional<StepChain> chain() {
+        return Optional.ofNullable(chain);
     }
 
     /// Returns the merged state, or the unchanged one if the merge fails.

@@ -1,10 +1,16 @@
 package dev.pando.core;
 
+import dev.pando.core.internal.LogText;
 import dev.pando.core.internal.ProcessAccess;
+import dev.pando.core.internal.ReplySlot;
+import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.WireException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +27,10 @@ final class Suspension<S> {
     private final List<Object> deferred = new ArrayList<>();
     private final StateTransfer<S> transfer;
     private final Departure departure;
+    private final @Nullable Object nextStep;
+    /// Null once the server has moved.
+    private HandOver.@Nullable Outcome export;
+    private boolean hasTerminated;
 
     private Suspension(
             Ref id, GenServer<?, S> server, LocalProcess self, StateTransfer<S> transfer, Departure departure) {
@@ -29,17 +39,20 @@ final class Suspension<S> {
         this.departure = departure;
         this.server = server;
         this.self = self;
+        this.nextStep = self.takeContinuation();
         this.names = new ReleasedNames(self);
     }
 
     /// Releases the server's cluster-wide names, so that its successor can claim them.
     static <S> Suspension<S> begin(
             HandOver.Order.Suspend order,
+            HandOver.Outcome export,
             GenServer<?, S> server,
             LocalProcess self,
             StateTransfer<S> transfer,
             Departure departure) {
         Suspension<S> suspension = new Suspension<>(order.id(), server, self, transfer, departure);
+        suspension.export = export;
         if (!order.isBeforeStop()) {
             suspension.names.release();
         }
@@ -88,7 +101,79 @@ final class Suspension<S> {
     List<Object> resume() {
         cancel(id);
         names.reclaim();
+        if (nextStep != null) {
+            self.continueWith(nextStep);
+        }
         return deferred;
+    }
+
+    /// The first export, if a second one could not repeat it.
+    Optional<HandOver.Outcome> onlyExport() {
+        return Optional.ofNullable(export).filter(_ -> hasTerminated || nextStep != null);
+    }
+
+    /// Ends the server for everybody but its senders, before it has a successor. The process keeps their messages,
+    /// which an exit would lose.
+    void vacate(S state, Duration timeout) {
+        var reason = new ExitReason.Moved(self.pid);
+        self.trapExits(true);
+        terminateWithin(timeout, reason, state);
+        self.cancelOwnTimers();
+        self.freeLocalNames();
+        Relations.Snapshot relations = self.relations();
+        endLinks(relations.links().stream().filter(link -> !self.isParent(link)).toList(), reason, timeout);
+        relations.watchers().forEach((ref, watcher) -> {
+            self.removeWatcher(ref);
+            self.node.signals().down(ref, watcher, reason);
+        });
+        ProcessAccess.get().report(self.node, new WorkerNotice.Vacated(self.pid));
+    }
+
+    /// A kill loses the messages, so it is only for a `terminate` that ignores its interrupt.
+    private void terminateWithin(Duration timeout, ExitReason.Moved reason, S state) {
+        Self.Timer interrupt =
+                ProcessTimer.ofOthers(self, timeout, () -> self.requestExit(new ExitReason.Timeout(timeout)));
+        Self.Timer kill = ProcessTimer.ofOthers(self, timeout.plus(ChildSpec.SHUTDOWN), self::kill);
+        terminateOnce(reason, state);
+        interrupt.cancel();
+        kill.cancel();
+        self.clearExitRequest();
+    }
+
+    private void endLinks(List<Pid> links, ExitReason reason, Duration timeout) {
+        for (Pid link : links) {
+            if (self.removeLink(link)) {
+                self.node.signals().exitByLink(self.pid, link, reason);
+            }
+        }
+        long deadline = self.node.deadline(timeout);
+        for (Pid link : links) {
+            LocalProcess helper = self.node.here(link);
+            var end = new ReplySlot();
+            if (helper != null && helper.isParent(self.pid) && helper.addEnder(end)) {
+                self.node.calls().awaitEnd(self, end, deadline);
+                if (!helper.isEnded()) {
+                    log.warn(
+                            "{} kills its helper {}, which has not ended within {}",
+                            self,
+                            helper,
+                            LogText.time(timeout));
+                    helper.kill();
+                }
+            }
+        }
+    }
+
+    private void terminateOnce(ExitReason.Moved reason, S state) {
+        if (hasTerminated) {
+            return;
+        }
+        hasTerminated = true;
+        try {
+            server.terminate(reason, state);
+        } catch (Exception | Error e) {
+            log.error("{} moves to another node, but its terminate has failed on the old one", self, e);
+        }
     }
 
     /// Ends a successful move. The process stays for [HandOver#REDIRECT_PERIOD] to forward late messages.
@@ -97,11 +182,8 @@ final class Suspension<S> {
         // First, because the node may close before a slow `terminate` returns.
         deferred.forEach(item -> forward(next, item));
         deferred.clear();
-        try {
-            server.terminate(new ExitReason.Moved(next), state);
-        } catch (Exception | Error e) {
-            log.error("{} has moved to {}, but its terminate has failed on the old node", self, next, e);
-        }
+        export = null;
+        terminateOnce(new ExitReason.Moved(next), state);
 
         Relations.Snapshot relations = self.relations();
         relations
@@ -122,11 +204,11 @@ final class Suspension<S> {
         }
     }
 
-    /// Exits with `Moved` if the server has moved. Its `terminate` has run already in that case.
-    void exitIfMoved() {
+    /// Exits if the server's `terminate` has run already: with `Moved` if it has a successor.
+    void exitIfTerminated(ExitReason otherwise) {
         Pid successor = transfer.successor;
-        if (successor != null) {
-            throw ExitException.told(new ExitReason.Moved(successor));
+        if (hasTerminated) {
+            throw ExitException.told(successor == null ? otherwise : new ExitReason.Moved(successor));
         }
     }
 

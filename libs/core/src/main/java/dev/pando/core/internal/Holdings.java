@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The names and registry keys that one process holds, with their tokens and leases.
@@ -45,6 +47,18 @@ public final class Holdings {
         if (token.equals(token(key))) {
             release(all.remove(key));
         }
+    }
+
+    /// Removes some names and keys, and returns the actions that free them.
+    public List<Runnable> removeAll(Predicate<Object> isWanted) {
+        List<Holding> removed = List.copyOf(all.keySet()).stream()
+                .filter(isWanted)
+                .map(all::remove)
+                .toList();
+        removed.forEach(this::release);
+        return removed.stream()
+                .flatMap(holding -> Stream.ofNullable(holding.free()))
+                .toList();
     }
 
     private void release(@Nullable Holding former) {

@@ -32,8 +32,8 @@ public abstract class ProcessAccess {
     /// @param repliesUntilNanos until then it waits for any deferred reply
     /// @param workUntilNanos until then it waits for a reply on which a linked process works, and overtakes no
     ///     message that cannot be forwarded
-    /// @param relaysReplies whether the successor takes the replies that outlive the move
-    public record Export(Turn turn, long repliesUntilNanos, long workUntilNanos, boolean relaysReplies) {
+    /// @param isTargetCurrent whether the successor has [Feature#MOVED_REPLIES]
+    public record Export(Turn turn, long repliesUntilNanos, long workUntilNanos, boolean isTargetCurrent) {
 
         /// The place of the export among the server's messages.
         public enum Turn {
@@ -48,6 +48,12 @@ public abstract class ProcessAccess {
         public static Export afterAllReplies(Node node, Turn turn) {
             long never = node.host().clock().nanos() + Node.FOREVER.toNanos();
             return new Export(turn, never, never, false);
+        }
+
+        /// These terms, but without giving up any reply.
+        public Export withoutDeadlines() {
+            long never = workUntilNanos + Node.FOREVER.toNanos();
+            return new Export(turn, never, never, isTargetCurrent);
         }
 
         public static Export withoutWaiting(Node node, Turn turn) {
@@ -120,6 +126,15 @@ public abstract class ProcessAccess {
     /// Acts like an exit signal of a server's parent, but only after the messages in its mailbox. A server that traps
     /// exits reports [WorkerNotice.Terminating].
     public abstract void retire(Node node, Pid server, ExitReason reason);
+
+    /// Whether [#vacate] could release anything: by a `terminate`, a link or a monitor.
+    public abstract boolean mayHoldSomething(Node node, Pid worker);
+
+    /// Makes a suspended worker give up all that it holds, except its messages. It reports [WorkerNotice.Vacated], and
+    /// can no longer resume.
+    ///
+    /// @param timeout the time for its `terminate`, after which that is interrupted, and then for its helpers
+    public abstract void vacate(Node node, Pid worker, Duration timeout);
 
     /// How long the current callback of a worker has run, if that has no state to keep, and is still busy with the work
     /// that its `init` began. It has accepted no request, and its successor would begin the same work.

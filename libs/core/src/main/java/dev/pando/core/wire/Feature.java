@@ -140,7 +140,8 @@ public enum Feature {
     ///
     /// @since 0.7
     WORKER_ACTIVITY,
-    /// The node takes over the kept replies of a worker without `Handoff`, and the replies that outlive a move.
+    /// The node takes over the kept replies of a worker without `Handoff`, the replies that outlive a move, and a
+    /// pending continuation.
     ///
     /// @since 0.8
     MOVED_REPLIES,

@@ -34,6 +34,7 @@ final class Circumstances {
 
     private static final int DETECTION_MILLIS = 7_000;
     private static final int DRAIN_MILLIS = 20_000;
+    private static final int SHORT_CHAIN_MILLIS = 4_000;
     private static final int JOIN_MILLIS = 15_000;
 
     /// @param isRushed whether the application's callbacks need more time than the shutdown has
@@ -108,7 +109,9 @@ final class Circumstances {
 
     /// The longest time that the callbacks of one move take, with the documented waits for them.
     double moveMillis() {
-        double mailbox = Math.min(MAILBOX_WAIT_MILLIS, 100 * handlerMillis);
+        double mailbox = plan.has(Option.STEPS)
+                ? SHORT_CHAIN_MILLIS + plan.get(Option.STEPS)
+                : Math.min(MAILBOX_WAIT_MILLIS, 100 * handlerMillis);
         double replies = Math.max(
                 plan.has(Option.LINKED_REPLY) ? linkedWorkMillis() : 0,
                 plan.has(Option.LONG_POLLS)
@@ -121,13 +124,16 @@ final class Circumstances {
                 + plan.get(Option.EXPORT)
                 + 2 * plan.get(Option.START)
                 + plan.get(Option.TERMINATE)
+                + plan.reloginMillis()
                 + SLACK_MILLIS;
     }
 
     /// A worker accepts further linked work until the first has ended.
     private double linkedWorkMillis() {
         int once = plan.get(Option.LINKED_REPLY);
-        return Math.max(once + MAILBOX_WAIT_MILLIS, Math.min(2 * once, 0.75 * plan.get(Option.DRAIN, DRAIN_MILLIS)));
+        return Math.max(
+                once + MAILBOX_WAIT_MILLIS,
+                Math.min(2 * (once + handlerMillis), 0.75 * plan.get(Option.DRAIN, DRAIN_MILLIS)));
     }
 
     private Stop stopAfter(Reached signal) {

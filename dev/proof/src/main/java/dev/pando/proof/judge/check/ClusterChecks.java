@@ -14,6 +14,7 @@ import dev.pando.proof.judge.history.Event.Started;
 import dev.pando.proof.judge.history.Event.Surveyed;
 import dev.pando.proof.judge.history.Event.Threw;
 import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Action.Verb;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import java.time.Duration;
@@ -93,9 +94,23 @@ final class ClusterChecks {
                     if (health.failing().stream()
                             .filter(check -> !(plan.has(Option.LISTENS) && check.endsWith(".workers-hung")))
                             .anyMatch(check -> CHECKS_OF_THE_PAST.stream().noneMatch(check::endsWith))) {
-                        harms.accept(Harm.of(Rule.WRONG_HEALTH, health));
+                        harms.accept(Harm.of(
+                                Rule.WRONG_HEALTH,
+                                health,
+                                undeclaredSession()
+                                        .or(() -> circumstances
+                                                .disruption(wholeRun())
+                                                .filter(_ -> plan.has(Option.SESSION)))
+                                        .filter(_ -> fails(health, ".builds"))));
                     }
                 });
+    }
+
+    private Optional<Excuse> undeclaredSession() {
+        return Excuse.UNDECLARED_SESSION.when(plan.has(Option.SESSION)
+                && plan.hasHandoff()
+                && !plan.has(Option.EXCLUSIVE)
+                && (plan.has(Option.REBALANCE) || plan.has(Verb.REDISTRIBUTE) || plan.has(Verb.MOVE_TO)));
     }
 
     private static boolean fails(Health health, String suffix) {
@@ -116,9 +131,19 @@ final class ClusterChecks {
                 .filter(failed -> failed.instance().equals(probe.instance()))
                 .filter(failed ->
                         isRestored(failed.worker(), Span.between(failed, probe).widen(0, -HALT_MILLIS)))
+                .filter(failed -> !plan.mayEndFirst() || isRetriedInDrain(failed))
                 .map(RestoreFailed::worker)
                 .distinct()
                 .count();
+    }
+
+    /// After the old process has ended, a first failure may be the provider's, and a return to its node proves nothing.
+    private boolean isRetriedInDrain(RestoreFailed failed) {
+        return circumstances.stops.stream().anyMatch(stop -> stop.span().contains(failed.millis()))
+                && history.all(RestoreFailed.class)
+                                .filter(other -> other.worker().equals(failed.worker()))
+                                .count()
+                        == 2;
     }
 
     private boolean isRestored(String worker, Span span) {
@@ -140,7 +165,7 @@ final class ClusterChecks {
                 harms.accept(Harm.of(Rule.QUEUED_MESSAGES, node));
             }
             if (node.misplaced() > 0) {
-                harms.accept(Harm.of(Rule.UNBALANCED, node, slowMove));
+                harms.accept(Harm.of(Rule.UNBALANCED, node, slowMove.or(this::undeclaredSession)));
             }
         });
     }

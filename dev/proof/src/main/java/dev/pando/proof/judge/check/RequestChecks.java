@@ -14,6 +14,7 @@ import dev.pando.proof.judge.history.Event.ServiceFailed;
 import dev.pando.proof.judge.history.Event.TerminateFailed;
 import dev.pando.proof.judge.history.Event.Via;
 import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Action.Verb;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import java.util.ArrayList;
@@ -143,14 +144,25 @@ final class RequestChecks {
     private Optional<Excuse> lackOfTime(Failed failed) {
         Sent call = failed.call();
         Span time = Span.at(call).widen(0, call.timeout());
+        if (failed.reason().contains("logged in already")) {
+            // The second of two first starts finds the session taken.
+            return Excuse.NEW_CANDIDATE.when(circumstances.areCandidatesChanging(Span.between(call, failed)));
+        }
         if (failed.failure() == Failure.OTHER && failed.millis() < time.to() - Circumstances.SLACK_MILLIS) {
 
             return Excuse.DEFERRED_REPLY.when(
                     plan.has(Option.LINKED_REPLY) && circumstances.moveMillis() > 0.75 * circumstances.drainMillis());
         }
         double idle = time.idleMillis(worker.all(Busy.class).filter(busy -> busy.write() != call.write()));
-        return Excuse.OVERLOAD.when(
-                isRefusal(failed) || idle < call.cost() + plan.get(Option.LINKED_REPLY) + Circumstances.SLACK_MILLIS);
+        return Excuse.OVERLOAD
+                .when(isRefusal(failed)
+                        || idle < call.cost() + plan.get(Option.LINKED_REPLY) + Circumstances.SLACK_MILLIS)
+                .or(() -> Excuse.RETRIED_RESTORE.when(mayRetryRestore()
+                        && idle < call.cost() + plan.get(Option.LINKED_REPLY) + 2 * Circumstances.HAND_OVER_MILLIS));
+    }
+
+    private boolean mayRetryRestore() {
+        return plan.mayEndFirst() && (!plan.has(Option.EXCLUSIVE) || plan.has(Verb.START_BROKEN));
     }
 
     private Stream<Harm> otherFailures() {

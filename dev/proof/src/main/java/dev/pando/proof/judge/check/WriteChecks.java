@@ -136,8 +136,11 @@ final class WriteChecks {
 
     private Harm inPartition(Effect effect, Fault fault, Optional<Excuse> common) {
         boolean isAffected = !isOfBystander(effect, fault);
-        Optional<Excuse> excuse =
-                common.or(() -> Excuse.CRASH.when(isAffected && circumstances.hasExitedInIsolation(fault)));
+        Optional<Excuse> excuse = common.or(
+                        () -> Excuse.CRASH.when(isAffected && circumstances.hasExitedInIsolation(fault)))
+                .or(() -> Excuse.SESSION_TAKEN.when(plan.has(Option.SESSION)
+                        && life.starts().stream()
+                                .anyMatch(start -> fault.withRecovery().contains(start.millis()))));
         if (plan.has(Option.MERGES) && !plan.has(Option.QUORUM)) {
             boolean isSlow = exportMillis() > Circumstances.HAND_OVER_MILLIS;
             return Harm.of(Rule.UNMERGED_WRITE, effect, excuse.or(() -> Excuse.SLOW_MOVE.when(isSlow)));

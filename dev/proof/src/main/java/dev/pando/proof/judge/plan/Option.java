@@ -47,7 +47,11 @@ public enum Option {
     /// A worker starts a linked supervisor with a child.
     SUBTREE(12),
     /// A worker logs in at a provider that allows one session for each id.
-    SESSION(5),
+    SESSION(15),
+    /// The provider releases a session this long after the logout.
+    LATE_RELEASE(40, logarithmic(3_000)),
+    /// The workers implement `ExclusiveHandoff`.
+    EXCLUSIVE(25),
     /// Some workers poll a device each second, and crash during its outage.
     TIMER(15),
     /// Every second worker links to its neighbour.
@@ -167,7 +171,7 @@ public enum Option {
         return switch (this) {
             case RANDOM_PLACEMENT -> List.of(BOUNDED_LOAD);
             case DURABLE -> List.of(PLAIN);
-            case MERGES, EXPORT, TRAPS_ONLY_IN_INIT -> List.of(PLAIN, DURABLE);
+            case MERGES, EXPORT, TRAPS_ONLY_IN_INIT, EXCLUSIVE, LATE_RELEASE -> List.of(PLAIN, DURABLE);
             case SAVES -> List.of(DURABLE);
             case STEPS -> List.of(PLAIN, PASSIVATES);
             // A worker that stops rightly ends those that are linked to it.

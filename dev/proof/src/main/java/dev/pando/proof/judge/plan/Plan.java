@@ -36,7 +36,10 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
         }
         Plan plan = new Plan(seed, drawn, List.of());
         for (Option option : Option.values()) {
-            if (option.conflicts().stream().anyMatch(plan::has)) {
+            // A first start is not retried, so it fails while the session of a passivated worker lasts.
+            boolean isUnfit =
+                    option == Option.LATE_RELEASE && (!plan.has(Option.SESSION) || plan.has(Option.PASSIVATES));
+            if (isUnfit || option.conflicts().stream().anyMatch(plan::has)) {
                 plan = plan.with(option, 0);
             }
         }
@@ -102,6 +105,11 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
         return !has(Option.PLAIN) && !has(Option.DURABLE);
     }
 
+    /// Whether a worker's old process may end before its `restore`.
+    public boolean mayEndFirst() {
+        return hasHandoff() && (has(Option.EXCLUSIVE) || has(Option.SESSION));
+    }
+
     /// A feed and a singleton need a topology, because a node without one does not wait for its peers.
     public boolean hasTopology() {
         return Stream.of(Option.DISCOVERY, Option.SILENT_HOST, Option.FEED, Option.CALLS_SERVICES)
@@ -114,6 +122,11 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
 
     public int longestHandlerMillis() {
         return Math.max(get(Option.HANDLER), get(Option.MIXED_HANDLER));
+    }
+
+    /// From a logout until the next login. The pauses between its attempts double.
+    public int reloginMillis() {
+        return has(Option.SESSION) ? 2 * get(Option.LATE_RELEASE) : 0;
     }
 
     /// The time between the platform's signal and its kill.

@@ -23,7 +23,7 @@ import dev.pando.proof.judge.play.Worker.State;
 import java.time.Duration;
 import java.util.List;
 
-/// The code of a [Worker], which its four forms share. It runs in the worker's process.
+/// The code of a [Worker], which all its forms share. It runs in the worker's process.
 final class Callbacks {
 
     private static final int JOB_MILLIS = 60_000;
@@ -55,6 +55,7 @@ final class Callbacks {
 
     State restore(State state) {
         if (instance.has(Phase.BROKEN)) {
+            world.requireLoggedOut(name);
             world.record(new RestoreFailed(instance.at(), name));
             throw new IllegalStateException("this build cannot restore");
         }
@@ -70,6 +71,7 @@ final class Callbacks {
 
     void terminate(ExitReason reason, State state) {
         instance.work(name, plan.get(Option.TERMINATE), 0);
+        world.logOut(name);
         if (plan.has(Option.SAVES) && !(plan.hasHandoff() && DistributedSupervisor.isMove(reason))) {
             world.table.put(name, state.writes());
         }
@@ -85,6 +87,9 @@ final class Callbacks {
             Self.trapExits(true);
         }
         setUpTraits();
+        if (id.role() == WorkerId.Role.JOB) {
+            Self.continueWith(new Worker.NextStep());
+        }
         List<String> rivals =
                 world.livingCopies(name).stream().map(Pid::toString).toList();
         world.addCopy(name);
@@ -111,9 +116,6 @@ final class Callbacks {
             id.neighbour()
                     .flatMap(other -> tree.supervisorOf(other).lookup(other.toString()))
                     .ifPresent(Self::link);
-        }
-        if (id.role() == WorkerId.Role.JOB) {
-            Self.continueWith(new Worker.NextStep());
         }
     }
 

@@ -7,7 +7,6 @@ import dev.pando.core.ExitException;
 import dev.pando.core.Node;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
-import dev.pando.core.Protocols;
 import dev.pando.core.Resources;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisor;
@@ -32,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 /// One start of a node, from its boot to its exit.
 final class Instance {
 
-    private static final Protocols PROTOCOLS = Protocols.of(
-            Worker.Plain.class, Worker.Moving.class, Worker.Merging.class, Worker.Durable.class, Service.Message.class);
     private static final Duration PROBE_INTERVAL = ofMillis(100);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final int SILENT_HOST_MILLIS = 5_000;
@@ -62,7 +59,9 @@ final class Instance {
         this.name = name;
         this.id = id;
         this.node = world.simulation.start(
-                name, PROTOCOLS, plan.has(Option.DURABLE) ? Resources.of(this, world.store) : Resources.of(this));
+                name,
+                Worker.protocols(world.plan),
+                plan.has(Option.DURABLE) ? Resources.of(this, world.store) : Resources.of(this));
         this.tree = new Tree(this);
         // Not all(): in release 0.7 it dials the simulated addresses on the real network.
         HealthChecks checks = HealthChecks.of(node);

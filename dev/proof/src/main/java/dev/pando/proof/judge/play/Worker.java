@@ -8,6 +8,7 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.From;
 import dev.pando.core.GenServer;
 import dev.pando.core.Handoff;
+import dev.pando.core.Protocols;
 import dev.pando.core.Step;
 import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
@@ -15,9 +16,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// A server as applications write them, with the traits that the plan chooses. Its state is the list of its writes.
-sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
+interface Worker extends GenServer<Worker.Message, Worker.State> {
 
     String CHANNEL = "everybody";
+
+    /// Before release 0.8, the same worker runs without that declaration.
+    boolean HAS_EXCLUSIVE_HANDOFF = Handoff.class.getResource("ExclusiveHandoff.class") != null;
 
     sealed interface Message {}
 
@@ -54,33 +58,23 @@ sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
 
     record Plain(WorkerId id) implements Worker {}
 
-    record Moving(WorkerId id) implements Worker, Handoff<State, State> {
+    interface Movable extends Worker, Handoff<State, State> {
 
         @Override
-        public State export(State state) {
+        default State export(State state) {
             return callbacks().export(state);
         }
 
         @Override
-        public State restore(State state, int version) {
+        default State restore(State state, int version) {
             return callbacks().restore(state);
         }
     }
 
-    record Merging(WorkerId id) implements Worker, Handoff<State, State> {
+    interface Mergeable extends Movable {
 
         @Override
-        public State export(State state) {
-            return callbacks().export(state);
-        }
-
-        @Override
-        public State restore(State state, int version) {
-            return callbacks().restore(state);
-        }
-
-        @Override
-        public State merge(State mine, State other, int version) {
+        default State merge(State mine, State other, int version) {
             return mine.with(
                     other.writes().stream()
                             .filter(write -> !mine.writes().contains(write))
@@ -88,6 +82,10 @@ sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
                     mine.polls());
         }
     }
+
+    record Moving(WorkerId id) implements Movable {}
+
+    record Merging(WorkerId id) implements Mergeable {}
 
     record Durable(WorkerId id) implements Worker, DurableServer<Message, State> {
 
@@ -111,10 +109,18 @@ sealed interface Worker extends GenServer<Worker.Message, Worker.State> {
         if (id.role() == WorkerId.Role.LISTENER) {
             return new Plain(id);
         }
+        if (plan.hasHandoff() && plan.has(Option.EXCLUSIVE) && HAS_EXCLUSIVE_HANDOFF) {
+            return ExclusiveWorkers.of(plan, id);
+        }
         if (plan.hasHandoff()) {
             return plan.has(Option.MERGES) ? new Merging(id) : new Moving(id);
         }
         return plan.has(Option.PLAIN) ? new Plain(id) : new Durable(id);
+    }
+
+    static Protocols protocols(Plan plan) {
+        return Protocols.of(
+                of(plan, new WorkerId(WorkerId.Role.STEADY, 0)).getClass(), Plain.class, Service.Message.class);
     }
 
     WorkerId id();

@@ -9,6 +9,7 @@ import dev.pando.proof.judge.history.Event.At;
 import dev.pando.proof.judge.history.Event.Busy;
 import dev.pando.proof.judge.history.Event.Phase;
 import dev.pando.proof.judge.history.History;
+import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import dev.pando.testkit.SimulatedStateStore;
 import dev.pando.testkit.Simulation;
@@ -43,6 +44,7 @@ final class World {
     private final List<Instance> instances = new ArrayList<>();
     private final Map<String, List<Copy>> copies = new TreeMap<>();
     private final Map<String, Copy> sessions = new TreeMap<>();
+    private final Map<String, Double> releases = new TreeMap<>();
     private double busyUntil;
     private double lastWrite;
     private double outageUntil;
@@ -115,13 +117,24 @@ final class World {
                 .toList();
     }
 
-    /// Opens the one session of an account. It ends with the calling process.
+    /// Opens the one session of an account. It ends with the calling process, or after its logout.
     void logIn(String account) {
+        requireLoggedOut(account);
+        sessions.put(account, new Copy(Instance.here(), Self.pid()));
+    }
+
+    void requireLoggedOut(String account) {
         Copy holder = sessions.get(account);
-        if (holder != null && holder.isAlive()) {
+        if ((holder != null && holder.isAlive()) || now() < releases.getOrDefault(account, 0.0)) {
             throw new IllegalStateException(account + " is logged in already");
         }
-        sessions.put(account, new Copy(Instance.here(), Self.pid()));
+    }
+
+    void logOut(String account) {
+        if (sessions.remove(account, new Copy(Instance.here(), Self.pid()))) {
+            releases.put(account, now() + plan.get(Option.LATE_RELEASE));
+            record(new Busy(Instance.here().at(), account, now() + plan.reloginMillis(), 0));
+        }
     }
 
     void beginOutage(int millis) {

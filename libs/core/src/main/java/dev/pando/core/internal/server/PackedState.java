@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param broadcasts see `BroadcastFilter.export`
 /// @param lateReplies the relay of each request whose reply may still come, see `LateReplies`. Release 0.7 skips this
 ///     field, and finds a failure among the answers
+/// @param nextStep the pending continuation, which needs [Feature#MOVED_REPLIES]
 @WireName("dev.pando.core.PackedState")
 @Requires(Feature.PACKED_STATES)
 @SuppressWarnings("ArrayRecordComponent") // never compared
@@ -36,10 +37,20 @@ public record PackedState(
         List<Answer> answers,
         Optional<Pid> subscriber,
         Map<Long, Long> broadcasts,
-        Map<Ref, Pid> lateReplies) {
+        Map<Ref, Pid> lateReplies,
+        boolean trapsExits,
+        Optional<byte[]> nextStep) {
 
     public static final PackedState EMPTY =
-            new PackedState(new byte[0], List.of(), Optional.empty(), Map.of(), Map.of());
+            new PackedState(new byte[0], List.of(), Optional.empty(), Map.of(), Map.of(), false, Optional.empty());
+
+    /// The serialized part of an [Inheritance], which may be [#EMPTY].
+    public static PackedState in(@Nullable Object inheritance) {
+        return inheritance instanceof Inheritance.Of(Exported exported)
+                        && exported.state().value() instanceof PackedState packed
+                ? packed
+                : EMPTY;
+    }
 
     /// The inherited state, unless there are only kept replies.
     public static Optional<Exported> stateIn(@Nullable Object inheritance) {
@@ -106,7 +117,7 @@ public record PackedState(
 
     /// The size of the serialized values.
     public long bytes() {
-        long bytes = state.length;
+        long bytes = (long) state.length + nextStep.map(step -> step.length).orElse(0);
         for (Answer answer : answers) {
             bytes += answer.value().length;
         }
@@ -114,7 +125,11 @@ public record PackedState(
     }
 
     public PackedState with(List<Answer> others) {
-        return new PackedState(state, others, subscriber, broadcasts, lateReplies);
+        return new PackedState(state, others, subscriber, broadcasts, lateReplies, trapsExits, nextStep);
+    }
+
+    public PackedState with(List<Answer> others, Map<Ref, Pid> relays, boolean traps) {
+        return new PackedState(state, others, subscriber, broadcasts, relays, traps, nextStep);
     }
 
     public List<Exported.Answered> unpackAnswers(Node node) {

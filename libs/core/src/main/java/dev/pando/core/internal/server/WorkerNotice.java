@@ -21,6 +21,9 @@ public sealed interface WorkerNotice extends Notice {
     /// The worker has worked off its mailbox for a move, and begins its `terminate`.
     record Terminating(Pid worker) implements WorkerNotice {}
 
+    /// The suspended worker has run its `terminate`, and its helpers have ended.
+    record Vacated(Pid worker) implements WorkerNotice {}
+
     /// Reverts [Unsubscribed].
     record Resubscribed(Pid worker, String topic) implements WorkerNotice {}
 }

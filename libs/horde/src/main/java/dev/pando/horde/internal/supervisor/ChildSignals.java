@@ -4,6 +4,9 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.HandOver;
 import dev.pando.core.Passivation;
 import dev.pando.core.Pid;
+import dev.pando.core.Self;
+import dev.pando.core.internal.server.WorkerNotice;
+import dev.pando.horde.internal.supervisor.directory.Outages;
 import dev.pando.horde.internal.supervisor.local.ConflictLosers;
 import dev.pando.horde.internal.supervisor.local.IdleChildren;
 import dev.pando.horde.internal.supervisor.local.LocalChildren;
@@ -11,10 +14,13 @@ import dev.pando.horde.internal.supervisor.local.Merges;
 import dev.pando.horde.internal.supervisor.local.PausedChildren;
 import dev.pando.horde.internal.supervisor.local.SuspendedStates;
 import dev.pando.horde.internal.supervisor.moves.Moves;
+import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.quorum.Guard;
+import dev.pando.horde.internal.supervisor.replication.Loss;
+import dev.pando.horde.internal.supervisor.replication.LostStates;
 import dev.pando.horde.internal.supervisor.replication.RecordStore;
 
-/// Passes a child's exit, exported state or timer to the part that waits for it. Confined to the server's process.
+/// Passes a child's exit, state, notice or timer to the part that waits for it. Confined to the server's process.
 final class ChildSignals {
 
     private final RecordStore records;
@@ -27,6 +33,8 @@ final class ChildSignals {
     private final SuspendedStates suspendedStates;
     private final Guard guard;
     private final PeerUpdates updates;
+    private final LostStates lostStates;
+    private final Outages outages;
 
     ChildSignals(
             RecordStore records,
@@ -38,7 +46,9 @@ final class ChildSignals {
             LocalChildren children,
             SuspendedStates suspendedStates,
             Guard guard,
-            PeerUpdates updates) {
+            PeerUpdates updates,
+            LostStates lostStates,
+            Outages outages) {
         this.records = records;
         this.idle = idle;
         this.paused = paused;
@@ -49,6 +59,8 @@ final class ChildSignals {
         this.suspendedStates = suspendedStates;
         this.guard = guard;
         this.updates = updates;
+        this.lostStates = lostStates;
+        this.outages = outages;
     }
 
     void dispatchExit(Pid pid, ExitReason reason) {
@@ -66,6 +78,22 @@ final class ChildSignals {
             children.key(suspended.server())
                     .ifPresent(key -> moves.acceptExport(key, suspended.id(), suspended.outcome()));
         }
+    }
+
+    void dispatchNotice(WorkerNotice notice) {
+        children.key(notice.worker()).flatMap(records::get).ifPresent(entry -> {
+            switch (notice) {
+                case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
+                    lostStates.count(entry.id(), Loss.mergeFailed(reason));
+                case WorkerNotice.Signalled(Pid _, ExitReason reason) -> children.markSignalled(entry, reason);
+                case WorkerNotice.Terminating(Pid worker) ->
+                    Self.sendAfter(entry.spec().shutdown(), new SupervisorProtocol.Overdue(worker));
+                case WorkerNotice.Vacated _ -> moves.offerStopped(entry.key());
+                case WorkerNotice.Unsubscribed unsubscribed -> outages.addLostSubscription(entry.id(), unsubscribed);
+                case WorkerNotice.Resubscribed(Pid worker, String topic) ->
+                    outages.removeLostSubscription(worker, topic);
+            }
+        });
     }
 
     /// Handles a child's answer to the request to passivate.

@@ -153,6 +153,8 @@ final class GracefulShutdown {
     }
 
     private void begin(boolean isLastResort, Optional<Duration> callerTimeout) {
+        // A peer that avoids this node must know its starting children, or it starts them a second time.
+        peers.flush();
         peers.leave(isLastResort);
         List<Entry> mine = records.mine();
         hadStates |= mine.stream().anyMatch(Entry::isHandoff);

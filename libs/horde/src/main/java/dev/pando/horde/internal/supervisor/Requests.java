@@ -141,10 +141,4 @@ final class Requests {
                 .filter(entry -> entry.claim().owner().equals(to))
                 .isPresent();
     }
-
-    /// Moves a child to a halted peer, which tries its `restore` again.
-    void retryRestore(String id, NodeName on) {
-        moves.want(new Payload(id), Optional.of(on), Optional.empty());
-        moves.advance();
-    }
 }

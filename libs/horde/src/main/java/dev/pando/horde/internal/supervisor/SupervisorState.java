@@ -56,7 +56,6 @@ import dev.pando.horde.internal.supervisor.placement.DelayedPlacement;
 import dev.pando.horde.internal.supervisor.placement.Placer;
 import dev.pando.horde.internal.supervisor.protocol.BatchReader;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
-import dev.pando.horde.internal.supervisor.protocol.Owner;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Losses.Series;
 import dev.pando.horde.internal.supervisor.protocol.Sync;
@@ -242,7 +241,18 @@ final class SupervisorState {
                 new Startup(node, directory, peers, otherScopes, lostStates, arrivals, SupervisorState::scheduleTick);
         this.requests = new Requests(node, specs, peers, records, moves, children, guard, router, arrivals, renewals);
         this.signals = new ChildSignals(
-                records, idle, paused, merges, losers, moves, children, suspendedStates, guard, updates);
+                records,
+                idle,
+                paused,
+                merges,
+                losers,
+                moves,
+                children,
+                suspendedStates,
+                guard,
+                updates,
+                lostStates,
+                directory.outages());
         this.moveOutcomes = new MoveOutcomes(peers, records, placer, children, router, updates);
         this.peerChanges = new PeerChanges(
                 node,
@@ -329,9 +339,11 @@ final class SupervisorState {
             case SupervisorProtocol.Adopted(Entry now, Token former) -> updates.completeMove(now, former);
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
                 moves.applyRefusal(id, former, reason, tried);
-            case SupervisorProtocol.RestoredElsewhere(String id, Owner by) -> deployCheck.confirmFailedRestore(id, by);
+            case SupervisorProtocol.RestoredElsewhere proof -> deployCheck.confirmFailedRestore(proof);
+            case SupervisorProtocol.RestoredLater(String id) -> restores.forgetFailure(id);
             case SupervisorProtocol.BrokenKind broken -> deployCheck.suspect(broken);
-            case SupervisorProtocol.RetryRestore(String id, NodeName on) -> requests.retryRestore(id, on);
+            case SupervisorProtocol.RetryRestore(String id, NodeName on, boolean isExclusive) ->
+                moves.retryRestore(new Payload(id), on, isExclusive);
             case SupervisorProtocol.OfferAgain(String id, long step) -> moves.offerAgain(id, step);
             case SupervisorProtocol.SuspendAgain(String id, long step) -> moves.suspendAgain(id, step);
             case SupervisorProtocol.MoveOverdue(String id, long step) -> moves.abortIfOverdue(id, step);
@@ -381,7 +393,10 @@ final class SupervisorState {
 
     void handleSignal(Signal signal) {
         switch (signal) {
-            case Initialized(Pid pid) -> children.markRunning(pid);
+            case Initialized(Pid pid) -> {
+                children.markRunning(pid);
+                children.key(pid).ifPresent(moveOutcomes::forwardMessages);
+            }
             case Exit(Pid pid, ExitReason reason) -> signals.dispatchExit(pid, reason);
             case Down down -> {
                 if (!starting.advance(down)) {
@@ -405,7 +420,7 @@ final class SupervisorState {
             case IdleChildren.Due _ -> idle.check();
             case PausedChildren.Expired expired -> signals.removeExpired(expired);
             case Passivation.Answer answer -> signals.applyPassivationAnswer(answer);
-            case WorkerNotice notice -> children.recordNotice(notice);
+            case WorkerNotice notice -> signals.dispatchNotice(notice);
             case Notice _ -> {}
         }
     }
@@ -474,6 +489,7 @@ final class SupervisorState {
         router.askOverdue();
         merges.tick().forEach(router::ask);
         idle.tick();
+        moveOutcomes.tick();
         children.sample();
         names.tick();
         fenced.restartAll();
@@ -570,6 +586,16 @@ final class SupervisorState {
         @Override
         public void giveUp(Entry former, Entry now) {
             moveOutcomes.giveUp(former, now);
+        }
+
+        @Override
+        public void restoreHere(Entry entry, Ref suspension, Inheritance inheritance) {
+            moveOutcomes.restoreHere(entry, suspension, inheritance);
+        }
+
+        @Override
+        public Duration lastStart(Payload key) {
+            return children.lastStart(key);
         }
 
         @Override

@@ -150,8 +150,8 @@ public final class DeployCheck {
     }
 
     /// Counts a failed restore against this build, since another node has restored the same state.
-    public void confirmFailedRestore(String id, Owner restorer) {
-        if (restores.confirmFailure(id, restorer)) {
+    public void confirmFailedRestore(SupervisorProtocol.RestoredElsewhere proof) {
+        if (restores.confirmFailure(proof)) {
             evaluate();
         }
     }

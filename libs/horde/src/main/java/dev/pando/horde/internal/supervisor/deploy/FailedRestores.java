@@ -47,6 +47,7 @@ public final class FailedRestores {
         long lastNanos;
         long askedNanos;
         int retries;
+        boolean isExclusive;
 
         /// Whether the proof is that of a halted peer.
         boolean isSuspected;
@@ -98,13 +99,23 @@ public final class FailedRestores {
         }
     }
 
+    public void forgetFailure(String id) {
+        byKind.values()
+                .removeIf(failures -> failures.failed.remove(id)
+                        && failures.failed.isEmpty()
+                        && failures.restoredElsewhere.isEmpty()
+                        && !failures.isSuspected);
+    }
+
     /// Returns whether a kind has just turned out to be broken.
-    boolean confirmFailure(String id, Owner by) {
+    boolean confirmFailure(SupervisorProtocol.RestoredElsewhere proof) {
+        String id = proof.id();
         for (Failures failures : byKind.values()) {
             if (failures.failed.remove(id)) {
                 boolean wasBroken = failures.isBroken();
                 failures.restoredElsewhere.add(id);
-                failures.restorers.add(by);
+                failures.restorers.add(proof.by());
+                failures.isExclusive |= proof.isExclusive();
                 return !wasBroken && failures.isBroken();
             }
         }
@@ -118,7 +129,8 @@ public final class FailedRestores {
                 peers.outbox()
                         .send(
                                 server,
-                                new SupervisorProtocol.BrokenKind(kind, List.copyOf(failures.restorers), node.name()));
+                                new SupervisorProtocol.BrokenKind(
+                                        kind, List.copyOf(failures.restorers), node.name(), failures.isExclusive));
             }
         });
     }
@@ -130,6 +142,7 @@ public final class FailedRestores {
                     now() - RETRY_INTERVAL.toNanos());
             failures.lastNanos = now() - WARNING_PERIOD.toNanos();
             failures.isSuspected = true;
+            failures.isExclusive = broken.isExclusive();
             failures.restorers.addAll(broken.restorers());
             byKind.put(broken.kind(), failures);
         }
@@ -164,14 +177,16 @@ public final class FailedRestores {
         theirs.stream()
                 .filter(entry -> placer.mayRunHere(entry.spec(), true))
                 .findFirst()
-                .ifPresentOrElse(this::askFor, () -> failures.restorers.removeIf(_ -> peers.hasJoined()));
+                .ifPresentOrElse(
+                        entry -> askFor(entry, failures.isExclusive),
+                        () -> failures.restorers.removeIf(_ -> peers.hasJoined()));
     }
 
-    private void askFor(Entry theirs) {
+    private void askFor(Entry theirs, boolean isExclusive) {
         peers.on(theirs.claim().owner())
                 .filter(server -> node.understands(server.node(), Feature.COMPLETE_MOVES))
-                .ifPresent(server ->
-                        peers.outbox().send(server, new SupervisorProtocol.RetryRestore(theirs.id(), node.name())));
+                .ifPresent(server -> peers.outbox()
+                        .send(server, new SupervisorProtocol.RetryRestore(theirs.id(), node.name(), isExclusive)));
     }
 
     List<DeployCheck.Finding> findings() {

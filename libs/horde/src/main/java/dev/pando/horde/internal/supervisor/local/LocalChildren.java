@@ -16,7 +16,6 @@ import dev.pando.core.Token;
 import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.WireAccess;
 import dev.pando.core.internal.server.PackedState;
-import dev.pando.core.internal.server.WorkerNotice;
 import dev.pando.core.wire.Payload;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.SupervisorOptions;
@@ -276,6 +275,7 @@ public final class LocalChildren {
         try {
             Local local = local(key);
             local.earlyRetry = null;
+            local.restarts.recordLaunch(now());
             paused.forget(key);
 
             Pid pid = ProcessAccess.get()
@@ -297,9 +297,7 @@ public final class LocalChildren {
     /// A new build may have changed the child's kind.
     private static boolean canInherit(Entry entry, Inheritance inherited) {
         return entry.isHandoff()
-                || (PackedState.hasOnlyReplies(inherited)
-                        && entry.losesMemory()
-                        && entry.spec().behaviour() instanceof GenServer);
+                || (PackedState.hasOnlyReplies(inherited) && entry.spec().behaviour() instanceof GenServer);
     }
 
     public void markRunning(Pid pid) {
@@ -342,25 +340,23 @@ public final class LocalChildren {
         local.loss = Optional.empty();
     }
 
-    public void recordNotice(WorkerNotice notice) {
-        key(notice.worker()).map(key -> (String) key.value()).ifPresent(id -> {
-            switch (notice) {
-                case WorkerNotice.MergeFailed(Pid _, ExitReason reason) ->
-                    lostStates.count(id, Loss.mergeFailed(reason));
-                case WorkerNotice.Signalled(Pid _, ExitReason reason) ->
-                    records.mine(new Payload(id))
-                            .filter(entry ->
-                                    entry.serves() && entry.spec().restart().after(reason))
-                            .ifPresent(entry -> local(entry.key()).loss = Optional.of(Loss.crashed(node, reason)));
-                case WorkerNotice.Terminating(Pid worker) ->
-                    Self.sendAfter(
-                            records.get(new Payload(id)).orElseThrow().spec().shutdown(),
-                            new SupervisorProtocol.Overdue(worker));
-                case WorkerNotice.Unsubscribed unsubscribed -> outages.addLostSubscription(id, unsubscribed);
-                case WorkerNotice.Resubscribed(Pid worker, String topic) ->
-                    outages.removeLostSubscription(worker, topic);
-            }
-        });
+    /// Notes that a child is about to lose its state, although its exit reason is not a failure.
+    public void markSignalled(Entry entry, ExitReason reason) {
+        if (entry.serves() && entry.spec().restart().after(reason)) {
+            local(entry.key()).loss = Optional.of(Loss.crashed(node, reason));
+        }
+    }
+
+    public Duration lastStart(Payload key) {
+        return local(key).restarts.lastStart();
+    }
+
+    /// Restarts a child beside its vacated process.
+    public void restoreBeside(Payload key, Pid vacated, Inheritance inheritance) {
+        local(key).merged = merges.mergedBy(vacated);
+        release(vacated);
+        inherit(key, inheritance);
+        launch(key);
     }
 
     /// Resumes a child whose move has failed.

@@ -26,11 +26,21 @@ final class RestartHistory {
 
     private int externalExits;
     private int pauses;
+    private long launchedNanos;
     private long startedNanos;
     private long pauseEndNanos;
 
     RestartHistory(SupervisorOptions options) {
         this.options = options;
+    }
+
+    void recordLaunch(long nowNanos) {
+        launchedNanos = nowNanos;
+    }
+
+    /// How long the latest start took; zero if it has failed.
+    Duration lastStart() {
+        return Duration.ofNanos(failedStarts > 0 ? 0 : startedNanos - launchedNanos);
     }
 
     void recordStart(long nowNanos) {

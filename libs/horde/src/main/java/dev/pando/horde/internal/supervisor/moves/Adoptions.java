@@ -5,11 +5,13 @@ import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
 import dev.pando.core.Handoff;
 import dev.pando.core.Node;
+import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
 import dev.pando.core.Token;
 import dev.pando.core.internal.server.PackedState;
 import dev.pando.core.wire.Feature;
 import dev.pando.core.wire.Payload;
+import dev.pando.core.wire.WireException;
 import dev.pando.horde.Arrival;
 import dev.pando.horde.ChildState;
 import dev.pando.horde.internal.supervisor.builds.Specs;
@@ -101,7 +103,7 @@ public final class Adoptions {
         }
         Optional<String> mismatch = mismatch(adopt, spec);
         if (mismatch.isPresent()) {
-            refuse(Adoption.of(adopt), ExitReason.Other.of("on " + node + ", " + mismatch.get()), true);
+            refuse(Adoption.of(adopt), ExitReason.Other.of(mismatchOn(node.name()) + mismatch.get()), true);
             return false;
         }
         open.put(key, Adoption.of(adopt));
@@ -118,6 +120,19 @@ public final class Adoptions {
                 theirs.stateOrigin(),
                 theirs.firstStart()));
         return true;
+    }
+
+    /// Whether a target, of any release, has refused a state without running the child's `restore`.
+    static boolean isUnreadable(ExitReason reason, NodeName target) {
+        return switch (reason) {
+            case ExitReason.Other other -> other.describe().startsWith(mismatchOn(target));
+            case ExitReason.Crash crash -> crash.type().equals(WireException.class.getName());
+            default -> false;
+        };
+    }
+
+    private static String mismatchOn(NodeName target) {
+        return "on " + target + ", ";
     }
 
     /// Why this build must not start a child.

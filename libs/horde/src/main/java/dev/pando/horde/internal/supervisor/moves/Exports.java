@@ -63,12 +63,12 @@ public final class Exports {
     }
 
     void ask(Move move) {
-        Export when = mayAbandonReplies(move) ? terms(move) : Export.afterAllReplies(node, move.turn);
+        Export when = mayAbandonReplies(move) ? terms(move) : terms(move).withoutDeadlines();
         move.askedNanos = now();
         ProcessAccess.get().suspend(node, move.pid.orElseThrow(), move.suspension, Self.pid(), when);
     }
 
-    private Export terms(Move move) {
+    Export terms(Move move) {
         boolean stopsSlowly = !move.isHandoff
                 && move.shutdown.compareTo(ChildSpec.SHUTDOWN) > 0
                 && !ProcessAccess.get()

@@ -1,6 +1,6 @@
 package dev.pando.horde.internal.supervisor.moves;
 
-import dev.pando.core.Exported;
+import dev.pando.core.ExclusiveHandoff;
 import dev.pando.core.Inheritance;
 import dev.pando.core.NodeName;
 import dev.pando.core.Pid;
@@ -24,7 +24,7 @@ final class Move {
     enum Phase {
         /// The child finishes its work, and exports its state or only its kept replies.
         SUSPENDING,
-        /// The child stops here first, because it has no state to move.
+        /// The child stops here first, because it has no state to move, or holds something exclusive.
         STOPPING,
         /// The other node is asked to start it.
         ADOPTING
@@ -36,6 +36,7 @@ final class Move {
     final long begunNanos;
     final Ref suspension;
     final boolean isHandoff;
+    final boolean isExclusive;
     /// The time that the child gets to stop.
     final Duration shutdown;
     Wish wish;
@@ -45,8 +46,18 @@ final class Move {
     final Set<NodeName> refusedBy = new HashSet<>();
     /// The nodes on which the child did not start.
     final Set<NodeName> failedOn = new LinkedHashSet<>();
+    /// The nodes on which it did not start in earlier rounds, when its predecessor may have been in the way.
+    final Set<NodeName> failedEarlyOn = new LinkedHashSet<>();
+    /// Whether the child's `restore` has run and failed in this round.
+    boolean hasFailedRestore;
+    /// Whether the target has begun to start the child.
+    boolean isClaimed;
+    /// Whether the child is to be terminated, so that the current offer is the last.
+    boolean isCancelled;
 
+    long offeredNanos;
     int rounds;
+    int restoreRetries;
     Export.Turn turn = Export.Turn.AFTER_MAILBOX;
     /// When the child was last asked for its state.
     long askedNanos;
@@ -57,14 +68,22 @@ final class Move {
     /// Identifies the current phase, so that late messages from an earlier phase are ignored.
     long step;
     Optional<Inheritance> inheritance = Optional.empty();
+    /// The state of a child with `Handoff`, even if it is offered without that.
+    Optional<Inheritance> export = Optional.empty();
     /// Whether the child's process has ended during the move.
     boolean ended;
+    /// Whether the process only keeps the child's messages, see [dev.pando.core.internal.ProcessAccess#vacate].
+    boolean isVacated;
+    /// When the phase [Phase#STOPPING] ended.
+    long endedNanos;
 
     Move(Entry entry, Pid target, Wish wish, long begunNanos, Ref suspension, Phase phase) {
         this.wish = wish;
         this.begunNanos = begunNanos;
         this.suspension = suspension;
         this.isHandoff = entry.isHandoff();
+        this.isExclusive = wish.isExclusive() || entry.spec().behaviour() instanceof ExclusiveHandoff;
+        this.endedNanos = begunNanos;
         this.shutdown = entry.spec().shutdown();
         this.key = entry.key();
         this.target = target;
@@ -73,16 +92,17 @@ final class Move {
         this.phase = phase;
     }
 
+    boolean canResume() {
+        return pid.isPresent() && !ended && !isVacated;
+    }
+
     boolean hasState() {
         return inheritance.flatMap(PackedState::stateIn).isPresent();
     }
 
     /// The serialized state and replies.
     PackedState packed() {
-        return inheritance.orElse(null) instanceof Inheritance.Of(Exported state)
-                        && state.state().value() instanceof PackedState packed
-                ? packed
-                : PackedState.EMPTY;
+        return PackedState.in(inheritance.orElse(null));
     }
 
     /// Whether the move waits for a handler that it will interrupt in the end, since it has no state to lose.

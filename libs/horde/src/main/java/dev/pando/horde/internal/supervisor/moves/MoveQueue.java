@@ -31,7 +31,12 @@ final class MoveQueue {
     /// The request for a move.
     ///
     /// @param ifBusy present if the move gives up no reply; runs instead
-    record Wish(Optional<NodeName> to, MoveWaits.Deadlines deadlines, Optional<Runnable> ifBusy) {
+    /// @param isExclusive whether the old process ends first, even without its declaration
+    record Wish(Optional<NodeName> to, MoveWaits.Deadlines deadlines, Optional<Runnable> ifBusy, boolean isExclusive) {
+
+        Wish(Optional<NodeName> to, MoveWaits.Deadlines deadlines, Optional<Runnable> ifBusy) {
+            this(to, deadlines, ifBusy, false);
+        }
 
         boolean isOptional() {
             return ifBusy.isPresent();
@@ -39,7 +44,7 @@ final class MoveQueue {
 
         /// The first target stays, and the caller with the least time decides the waits.
         Wish and(Wish later) {
-            return isOptional() ? later : new Wish(to, deadlines.earliest(later.deadlines), ifBusy);
+            return isOptional() ? later : new Wish(to, deadlines.earliest(later.deadlines), ifBusy, isExclusive);
         }
     }
 

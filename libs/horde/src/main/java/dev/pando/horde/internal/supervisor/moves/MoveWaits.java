@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /// **Approach.** Any reply gets a quarter of the drain's time, counted from the request for the move, so that the waits
 /// of a drain run together. Only evident work gets three quarters, see [Export].
 ///
-/// **Invariant.** No wait reaches into the last quarter of a shutdown's drain, in which the states move.
+/// **Invariant.** No wait for a child reaches into the last quarter of a shutdown's drain, in which the states move.
 public final class MoveWaits {
 
     /// The wait for a mailbox, and the shortest one for replies.
@@ -70,6 +70,38 @@ public final class MoveWaits {
         return Duration.ofNanos(isStopping ? Math.max(0, left) : Math.max(0, Math.min(left, ofCaller)));
     }
 
+    /// How long a failed `restore` is still retried after the old process has ended.
+    Duration forRelease(Move move, boolean isDrained, Duration handOver) {
+        long ofHandOver = nanos(handOver) - (clock.nanos() - move.endedNanos);
+        long ofDrain = export(move, false, false).workUntilNanos() - clock.nanos();
+        if (isStopping) {
+            // A child that was busy until the last quarter gets half of that.
+            return Duration.ofNanos(
+                    Math.max(ofDrain, Math.min(ofHandOver, endNanos + quarterNanos / 2 - clock.nanos())));
+        }
+        return Duration.ofNanos(isDrained ? ofDrain : ofHandOver);
+    }
+
+    /// How long a move that may be aborted still waits for the answer of its child or its target.
+    ///
+    /// @param lastStart how long the child took to start on this node
+    Duration forAnswer(Move move, Duration handOver, Duration lastStart) {
+        long now = clock.nanos();
+        if (move.phase == Move.Phase.SUSPENDING) {
+            return move.waitEndNanos.isPresent()
+                    ? handOver.minusNanos(now - move.waitEndNanos.getAsLong())
+                    : Duration.ZERO;
+        }
+        if (!move.isClaimed) {
+            return Duration.ZERO;
+        }
+        // The target may be slower. And without a process to resume, an abort would only begin another start.
+        long forEnded = Math.max(
+                handlerNanos - (now - move.offeredNanos), move.wish.deadlines().handlerNanos() - now);
+        long forStart = nanos(handOver.plus(lastStart.multipliedBy(2))) - (now - move.offeredNanos);
+        return Duration.ofNanos(move.canResume() ? forStart : Math.max(forStart, forEnded));
+    }
+
     boolean isStopping() {
         return isStopping;
     }
@@ -99,7 +131,7 @@ public final class MoveWaits {
     /// The terms on which a child exports.
     ///
     /// @param stopsSlowly whether its `terminate` may need the time of its linked work to save data
-    Export export(Move move, boolean stopsSlowly, boolean relaysReplies) {
+    Export export(Move move, boolean stopsSlowly, boolean isTargetCurrent) {
         Deadlines deadlines = move.wish.deadlines();
         long begun = move.begunNanos;
         long ofCaller = deadlines.handlerNanos() - begun;
@@ -109,7 +141,7 @@ public final class MoveWaits {
         if (isStopping && stopsSlowly) {
             work = Math.min(work, Math.max(replies, 4 * quarterNanos - nanos(move.shutdown)));
         }
-        return new Export(move.turn, capped(begun + replies), capped(begun + work), relaysReplies);
+        return new Export(move.turn, capped(begun + replies), capped(begun + work), isTargetCurrent);
     }
 
     private long baseNanos() {

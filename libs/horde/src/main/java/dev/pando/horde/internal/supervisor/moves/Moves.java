@@ -1,6 +1,5 @@
 package dev.pando.horde.internal.supervisor.moves;
 
-import dev.pando.core.BackOff;
 import dev.pando.core.ChildSpec;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Exported;
@@ -24,6 +23,7 @@ import dev.pando.horde.internal.CrashSummary;
 import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.moves.Move.Phase;
 import dev.pando.horde.internal.supervisor.moves.MoveQueue.Wish;
+import dev.pando.horde.internal.supervisor.moves.Refusals.Next;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.StopReasons;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
@@ -45,12 +45,12 @@ import org.slf4j.event.Level;
 /// Hands children of this node over to other nodes. Confined to the server's process.
 ///
 /// 1. A server finishes its work, and exports its kept replies. If it is a [Handoff], it also exports its state, and
-///    is suspended. Any other child is stopped, a server between two messages.
+///    is suspended; an exclusive one also runs its `terminate`. Any other child is stopped, a server between two
+///    messages.
 /// 2. The other node claims the child, starts it, and confirms that.
 /// 3. This node gives up its claim and the process.
 ///
-/// If the other node refuses or does not answer, the child resumes here. A node that is shutting down offers the
-/// same state to the next node instead. It drops the state only if no node accepts it.
+/// If the other node refuses or does not answer, [Refusals] decides what follows.
 ///
 /// [MoveWaits] limits how long a child may work off its mailbox and send its deferred replies.
 /// [MoveFlow] limits how many moves begin at once.
@@ -58,10 +58,6 @@ import org.slf4j.event.Level;
 /// **Invariant.** The former owner's claim wins until that owner gives it up. If the confirmation is lost and both
 /// nodes run the child, the copy on this node wins, as after a partition.
 public final class Moves {
-
-    /// The back-off between two rounds of offering a child to all nodes.
-    private static final BackOff ROUND = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(1));
-    private static final int ROUNDS_MAX = 8;
 
     /// Outside of a drain, a move aborts at its timeout. So slow moves must not pile up at their target.
     private static final int OPEN_WITHOUT_DRAIN_MAX = 256;
@@ -117,6 +113,12 @@ public final class Moves {
         /// @param inheritance the state to restart it with otherwise
         void keep(Entry entry, Optional<Pid> pid, Optional<Inheritance> inheritance);
 
+        /// Restarts a child whose process has vacated. That process then forwards its messages.
+        void restoreHere(Entry entry, Ref suspension, Inheritance inheritance);
+
+        /// How long the child's latest `init` or `restore` took.
+        Duration lastStart(Payload key);
+
         boolean isLeaving();
     }
 
@@ -132,12 +134,16 @@ public final class Moves {
     private final MoveFlow flow;
     private final MoveWaits waits;
     private final Offers offers;
+    private final Refusals refusals;
     private final Exports exports;
     /// The processes that a drain has released, and that may not have forwarded their messages yet.
     private final List<Pid> released = new ArrayList<>();
 
     /// The processes that wait for the replies that have outlived the moves of a drain.
     private final List<Pid> relays = new ArrayList<>();
+
+    /// The children that restart here because no node has taken them. Only a further request moves them again.
+    private final Set<Payload> returned = new HashSet<>();
 
     private boolean keepsMemory;
     private long steps;
@@ -159,6 +165,7 @@ public final class Moves {
         this.waits = waits;
         this.offers = new Offers(node, context, states, outbox);
         this.exports = new Exports(node, context, flow, waits, Collections.unmodifiableMap(open), eventLog);
+        this.refusals = new Refusals(context, waits, timeout);
         this.timeout = timeout;
         this.lostStates = lostStates;
         this.eventLog = eventLog;
@@ -181,7 +188,14 @@ public final class Moves {
         }
     }
 
+    /// Moves a child to a halted peer, which tries its `restore` again.
+    public void retryRestore(Payload key, NodeName on, boolean isExclusive) {
+        add(key, new Wish(Optional.of(on), waits.deadlines(Optional.empty()), Optional.empty(), isExclusive));
+        advance();
+    }
+
     private void add(Payload key, Wish added) {
+        returned.remove(key);
         if (isIdle()) {
             flow.resetWindows();
         }
@@ -221,7 +235,7 @@ public final class Moves {
 
     /// Queues a child for a move if this node is draining and the child may move.
     public void wantIfLeaving(Entry entry) {
-        if (context.isLeaving() && isDrained(entry)) {
+        if (context.isLeaving() && isDrained(entry) && !returned.contains(entry.key())) {
             want(entry.key(), Optional.empty(), Optional.empty());
             advance();
         }
@@ -259,6 +273,7 @@ public final class Moves {
     public void markClaimedByTarget(Entry theirs) {
         Move move = open.get(theirs.key());
         if (move != null && theirs.claim().owner().equals(move.target.node())) {
+            move.isClaimed = true;
             flow.markAnswered(move.suspension, now());
         }
     }
@@ -331,10 +346,6 @@ public final class Moves {
         return move;
     }
 
-    private Optional<Pid> another(Entry entry, Set<NodeName> without) {
-        return context.elsewhere(entry.spec(), without).flatMap(context::server);
-    }
-
     private void enter(Move move, Phase phase) {
         move.phase = phase;
         move.step = ++steps;
@@ -388,7 +399,15 @@ public final class Moves {
         }
         switch (outcome) {
             case HandOver.Outcome.Taken(Exported replies) when !move.isHandoff -> retire(move, replies);
-            case HandOver.Outcome.Taken(Exported exported) -> adopt(move, new Inheritance.Of(exported));
+            case HandOver.Outcome.Taken(Exported exported) -> {
+                move.export = Optional.of(new Inheritance.Of(exported));
+                move.inheritance = move.export;
+                if (move.isExclusive) {
+                    vacate(move);
+                } else {
+                    offer(move);
+                }
+            }
             case HandOver.Outcome.Refused(ExitReason.Overloaded reason) -> awaitBusy(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) when context.isLeaving() -> stopWithoutState(move, reason);
             case HandOver.Outcome.Refused(ExitReason reason) -> stay(move, reason);
@@ -476,9 +495,8 @@ public final class Moves {
                 .isPresent();
         if (!goesOn) {
             close(move);
-        } else if (move.phase == Phase.STOPPING) {
-            enter(move, Phase.ADOPTING);
-            context.mine(key).ifPresent(entry -> send(entry, move));
+        } else {
+            offerStopped(key);
         }
         return goesOn;
     }
@@ -494,10 +512,30 @@ public final class Moves {
         advance();
     }
 
-    private void adopt(Move move, Inheritance inheritance) {
+    private void vacate(Move move) {
+        enter(move, Phase.STOPPING);
+        move.isVacated = true;
+        ProcessAccess.get().vacate(node, move.pid.orElseThrow(), move.shutdown);
+    }
+
+    /// Offers a child whose process has ended, or has given up all that it held.
+    public void offerStopped(Payload key) {
+        Move move = open.get(key);
+        if (move != null && move.phase == Phase.STOPPING) {
+            move.endedNanos = now();
+            offer(move);
+        }
+    }
+
+    private void offerWithoutState(Move move, ExitReason reason) {
+        lostStates.logDropped(move.id(), reason);
+        move.inheritance = Optional.of(new Inheritance.Lost(reason));
+        offer(move);
+    }
+
+    private void offer(Move move) {
         context.mine(move.key).ifPresent(entry -> {
             enter(move, Phase.ADOPTING);
-            move.inheritance = Optional.of(inheritance);
             send(entry, move);
         });
     }
@@ -507,6 +545,11 @@ public final class Moves {
             offerElsewhereOrStay(move, new ExitReason.NoConnection(move.target.node()));
             return;
         }
+        if (!offers.isReadableByTarget(move)) {
+            offerElsewhereOrStay(move, ExitReason.Other.of(move.target.node() + " would drop its pending step"));
+            return;
+        }
+        move.offeredNanos = now();
         // Replicate pending changes first, so that no earlier update about the child arrives after this message.
         context.flushIfChanged(move.key);
         flow.markSent(move.suspension, move.target, move.packed().bytes(), now());
@@ -529,8 +572,7 @@ public final class Moves {
         } catch (WireException e) {
             ExitReason why = ExitReason.Crash.of(e);
             if (context.isLeaving() && move.hasState()) {
-                lostStates.logDropped(move.id(), why);
-                adopt(move, new Inheritance.Lost(why));
+                offerWithoutState(move, why);
             } else {
                 stay(move, why);
             }
@@ -582,9 +624,8 @@ public final class Moves {
         Move move = adopting(id, former);
         if (move != null) {
             flow.markAnswered(move.suspension, now());
-            // A start that has failed for an external cause may succeed in the next round.
-            if (tried && !StopReasons.isExternal(reason)) {
-                move.failedOn.add(move.target.node());
+            if (tried) {
+                Refusals.addFailedStart(move, reason);
             }
             offerElsewhereOrStay(move, reason);
             if (!tried) {
@@ -595,37 +636,24 @@ public final class Moves {
         }
     }
 
-    /// Handles a refusal. The child stays here, unless this node is shutting down: then the next node is asked.
-    /// After the last node, a few more rounds follow, because the cause may be temporary.
     private void offerElsewhereOrStay(Move move, ExitReason reason) {
-        Optional<Entry> entry = context.mine(move.key);
-        if (!context.isLeaving() || entry.isEmpty()) {
-            stay(move, reason);
-            return;
-        }
-        move.refusedBy.add(move.target.node());
-        Set<NodeName> asked = new HashSet<>(move.refusedBy);
-        asked.addAll(move.failedOn);
-        Optional<Pid> next = another(entry.get(), asked);
-        if (next.isPresent()) {
-            move.target = next.get();
-            enter(move, Phase.ADOPTING);
-            send(entry.get(), move);
-        } else if (move.rounds < ROUNDS_MAX
-                && another(entry.get(), move.failedOn).isPresent()) {
-            enter(move, Phase.ADOPTING);
-            move.refusedBy.clear();
-            Self.sendAfter(ROUND.delay(move.rounds++), new SupervisorProtocol.OfferAgain(move.id(), move.step));
-        } else if (move.hasState()
-                && !move.failedOn.isEmpty()
-                && another(entry.get(), Set.of()).isPresent()) {
-            lostStates.logDropped(move.id(), reason);
-            move.failedOn.clear();
-            move.refusedBy.clear();
-            move.target = another(entry.get(), Set.of()).orElseThrow();
-            adopt(move, new Inheritance.Lost(reason));
-        } else {
-            stay(move, reason);
+        move.isClaimed = false;
+        switch (context.mine(move.key).map(entry -> refusals.next(move, entry)).orElseGet(Next.Stay::new)) {
+            case Next.Offer _ -> offer(move);
+            case Next.OfferAfter(Duration delay) -> {
+                enter(move, Phase.ADOPTING);
+                Self.sendAfter(delay, new SupervisorProtocol.OfferAgain(move.id(), move.step));
+            }
+            case Next.Vacate _ -> {
+                eventLog.add(
+                        Level.WARN,
+                        "ends the old process, and retries the restore, of",
+                        move.id(),
+                        "if it holds something exclusive, implement ExclusiveHandoff: " + reason.describe());
+                vacate(move);
+            }
+            case Next.DropState _ -> offerWithoutState(move, reason);
+            case Next.Stay _ -> stay(move, reason);
         }
     }
 
@@ -633,10 +661,10 @@ public final class Moves {
     public void offerAgain(String id, long step) {
         Move move = open.get(new Payload(id));
         if (move != null && move.step == step) {
-            context.mine(move.key).ifPresent(entry -> {
-                another(entry, move.failedOn).ifPresent(target -> move.target = target);
-                send(entry, move);
-            });
+            if (context.isLeaving()) {
+                context.mine(move.key).ifPresent(entry -> refusals.retarget(move, entry, move.failedOn));
+            }
+            offer(move);
         }
     }
 
@@ -650,7 +678,9 @@ public final class Moves {
         if (context.isLeaving() && !move.mayInterrupt()) {
             return;
         }
-        Duration left = move.mayInterrupt() ? timeForHandlers(move) : timeForAnswer(move);
+        Duration left = move.mayInterrupt()
+                ? timeForHandlers(move)
+                : waits.forAnswer(move, timeout, context.lastStart(move.key));
         if (left.isPositive()) {
             setOverdue(move, left);
         } else if (move.mayInterrupt()) {
@@ -658,15 +688,15 @@ public final class Moves {
         } else if (move.phase == Phase.SUSPENDING) {
             postpone(move, new ExitReason.Timeout(timeout));
         } else {
+            if (move.isClaimed) {
+                eventLog.add(
+                        Level.WARN,
+                        "aborts the move of",
+                        id,
+                        "its start on " + move.target.node() + " takes too long. Raise SupervisorOptions.handOver");
+            }
             abandonOffer(move, new ExitReason.Timeout(timeout));
         }
-    }
-
-    /// The timeout of a child that has asked for more time begins when that time ends.
-    private Duration timeForAnswer(Move move) {
-        return move.phase == Phase.SUSPENDING && move.waitEndNanos.isPresent()
-                ? timeout.minusNanos(now() - move.waitEndNanos.getAsLong())
-                : Duration.ZERO;
     }
 
     /// Handles the loss of a node that may be the target of moves.
@@ -681,11 +711,13 @@ public final class Moves {
         offerElsewhereOrStay(move, reason);
     }
 
-    /// Cancels a move that still waits for its child, of which no other node knows yet.
+    /// Cancels a move that still waits for its child, and any other one once it is refused.
     public void cancelUnlessExported(Payload key) {
         Move move = open.get(key);
         if (move != null && move.phase == Phase.SUSPENDING) {
             stay(move, ExitReason.shutdown("it is terminated"));
+        } else if (move != null) {
+            move.isCancelled = true;
         }
     }
 
@@ -710,8 +742,15 @@ public final class Moves {
                 reason.describe());
         context.mine(move.key).ifPresent(entry -> {
             Optional<Pid> pid = move.pid.filter(_ -> !move.ended);
-            pid.ifPresent(suspended -> HandOver.resume(node, suspended, move.suspension));
-            context.keep(entry, pid, move.inheritance);
+            if (pid.isPresent() && move.isVacated) {
+                if (context.isLeaving()) {
+                    returned.add(move.key);
+                }
+                context.restoreHere(entry, move.suspension, move.export.orElseThrow());
+            } else {
+                pid.ifPresent(suspended -> HandOver.resume(node, suspended, move.suspension));
+                context.keep(entry, pid, move.inheritance);
+            }
         });
         finish(move.key);
     }

@@ -38,6 +38,10 @@ final class Offers {
         this.outbox = outbox;
     }
 
+    boolean isReadableByTarget(Move move) {
+        return move.packed().nextStep().isEmpty() || understands(move, Feature.MOVED_REPLIES);
+    }
+
     /// Adds the offer to the next batch if that is possible, and returns whether it did.
     boolean sendInBatch(Entry entry, Move move) {
         boolean fits = move.packed().bytes() <= BATCHED_STATE_BYTES_MAX
@@ -81,7 +85,8 @@ final class Offers {
 
     private Optional<Inheritance> inheritance(Move move) {
         return move.inheritance.filter(inherited -> !PackedState.hasOnlyReplies(inherited)
-                || (!move.packed().answers().isEmpty() && understands(move, Feature.MOVED_REPLIES)));
+                || ((!move.packed().answers().isEmpty() || move.packed().trapsExits())
+                        && understands(move, Feature.MOVED_REPLIES)));
     }
 
     private Optional<CrashSummary> crashes(Entry entry, Move move) {
@@ -108,11 +113,18 @@ final class Offers {
 
     /// Notifies the nodes on which a state has failed that another one has restored it.
     void reportRestored(Move move, Entry now) {
+        for (NodeName failed : move.failedEarlyOn) {
+            if (move.hasState() && !move.failedOn.contains(failed) && node.understands(failed, Feature.MOVED_REPLIES)) {
+                context.server(failed)
+                        .ifPresent(server -> outbox.send(server, new SupervisorProtocol.RestoredLater(now.id())));
+            }
+        }
         for (NodeName failed : move.failedOn) {
             if (move.hasState() && node.understands(failed, Feature.COMPLETE_MOVES)) {
                 context.server(failed)
-                        .ifPresent(server ->
-                                outbox.send(server, new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now))));
+                        .ifPresent(server -> outbox.send(
+                                server,
+                                new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now), move.isVacated)));
             }
         }
     }

@@ -213,14 +213,17 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
 
     /// Another node has restored a state with which a child did not start on the receiver, see
     /// [dev.pando.horde.internal.supervisor.deploy.FailedRestores].
+    ///
+    /// @param isExclusive whether the old process had to end first, so that a further test needs that order too
     @Requires(Feature.COMPLETE_MOVES)
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$RestoredElsewhere")
-    record RestoredElsewhere(String id, Owner by) implements SupervisorProtocol, Cast {}
+    record RestoredElsewhere(String id, Owner by, boolean isExclusive) implements SupervisorProtocol, Cast {}
 
     /// A halted peer warns a newer node, which may run the same build.
     @Requires(Feature.COMPLETE_MOVES)
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$BrokenKind")
-    record BrokenKind(String kind, List<Owner> restorers, NodeName on) implements SupervisorProtocol, Cast {}
+    record BrokenKind(String kind, List<Owner> restorers, NodeName on, boolean isExclusive)
+            implements SupervisorProtocol, Cast {}
 
     /// Callers have asked for these failovers, see [Entry#renewed].
     @Requires(Feature.RENEWED_FAILOVERS)
@@ -230,7 +233,7 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
     /// A halted peer asks for a child, to try its `restore` again.
     @Requires(Feature.COMPLETE_MOVES)
     @WireName("dev.pando.horde.internal.supervisor.SupervisorProtocol$RetryRestore")
-    record RetryRestore(String id, NodeName on) implements SupervisorProtocol, Cast {}
+    record RetryRestore(String id, NodeName on, boolean isExclusive) implements SupervisorProtocol, Cast {}
 
     /// The state of a copy that lost a conflict after a partition. The receiver merges it into the winner.
     ///
@@ -267,6 +270,10 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
         @WireName("dev.pando.horde.internal.supervisor.LossLedger$Series")
         public record Series(Ref id, long count, String last, long ageNanos, long recovered) {}
     }
+
+    /// A `restore` that has failed on the receiver came too early, and says nothing about its build.
+    @Requires(Feature.MOVED_REPLIES)
+    record RestoredLater(String id) implements SupervisorProtocol, Cast {}
 
     /// Timer: ask a moving child again to export its state.
     @WireName("dev.pando.horde.SupervisorProtocol$SuspendAgain")
