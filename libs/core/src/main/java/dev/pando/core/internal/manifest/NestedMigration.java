@@ -4,6 +4,7 @@ import dev.pando.core.internal.schema.Declaration;
 import dev.pando.core.internal.schema.Schema;
 import dev.pando.core.internal.schema.TypeRef;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,7 +57,7 @@ record NestedMigration(Root former, Version owner, Version reader, Manifest buil
     }
 
     Stream<Change> changesOf(Version writer) {
-        Set<String> migrated = namesOfParts(former.type()).collect(Collectors.toSet());
+        Set<String> migrated = namesOfParts(former.type()).collect(Collectors.toCollection(LinkedHashSet::new));
         return writer.roots().stream()
                 .filter(written ->
                         namesOfParts(written.type()).anyMatch(migrated::contains) && !(isOwn() && takes(written)))
@@ -102,7 +103,7 @@ record NestedMigration(Root former, Version owner, Version reader, Manifest buil
     private Set<Fit.Slot> retypedIn(SortedMap<String, Declaration> others) {
         return steps(partsOf(former.type()).stream(), others)
                 .flatMap(step -> step.retyped().stream())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private boolean canRun() {

@@ -5,6 +5,7 @@ import dev.pando.sql.internal.locks.LockWait;
 import dev.pando.sql.internal.locks.LockWaitPolicy;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,7 +150,7 @@ final class LockWatch {
         try {
             long start = now();
             Map<Integer, LockWait> waits =
-                    read(due.stream().map(waiter -> waiter.pid).distinct().toList());
+                    read(due.stream().map(waiter -> waiter.pid).toList());
             long end = now();
             for (Waiter waiter : due) {
                 // After a slow query, the next one would follow too soon to show that a queue stands still.
@@ -173,7 +173,9 @@ final class LockWatch {
             return transactions.read((connection, _) -> LockQuery.read(connection, pids));
         } catch (Transactions.Failure e) {
             log.debug("writes wait for a shorter time, because pg_locks cannot be read: {}", e.getMessage());
-            return pids.stream().collect(Collectors.toMap(pid -> pid, _ -> LockWait.UNKNOWN));
+            Map<Integer, LockWait> unknown = new HashMap<>();
+            pids.forEach(pid -> unknown.put(pid, LockWait.UNKNOWN));
+            return unknown;
         }
     }
 
