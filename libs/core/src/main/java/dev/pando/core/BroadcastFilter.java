@@ -50,7 +50,7 @@ final class BroadcastFilter {
         }
     }
 
-    private record HoldExpired() {}
+    record HoldExpired() {}
 
     private record HighWaterMark(long number, long nanos) {}
 

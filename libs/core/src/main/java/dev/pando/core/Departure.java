@@ -159,7 +159,7 @@ final class Departure {
     private boolean wouldLoseMessages(Suspend order) {
         return order.isUrgent()
                 && self.behaviour instanceof Handoff
-                && !Suspension.canForwardMailbox(self, isPastReplies(order));
+                && !Suspension.canForwardMailbox(self, isPastReplies(order) || self.hasContinuation());
     }
 
     boolean isPastReplies(Suspend order) {

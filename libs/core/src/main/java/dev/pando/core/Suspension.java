@@ -226,7 +226,12 @@ final class Suspension<S> {
     private static boolean canForward(Node node, Object item, boolean dropsSignals) {
         return switch (item) {
             case Traced traced -> canForward(node, traced.item(), dropsSignals);
-            case Request _, HandOver.Order _, Passivation.Order _, TimerMessage _, ProcessAccess.Broadcast _ -> true;
+            case Request _,
+                    HandOver.Order _,
+                    Passivation.Order _,
+                    TimerMessage _,
+                    ProcessAccess.Broadcast _,
+                    BroadcastFilter.HoldExpired _ -> true;
             case Down _, Exit _, Initialized _ -> dropsSignals;
             default -> isSerializable(node, item);
         };
