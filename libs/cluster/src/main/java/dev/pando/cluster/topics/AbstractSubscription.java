@@ -18,6 +18,9 @@ abstract sealed class AbstractSubscription implements Subscription permits Callb
     final String topic;
     final Class<?> type;
 
+    /// Where its messages end, once it has left its [Subscribers].
+    volatile Subscribers.@Nullable Offset end;
+
     private volatile @Nullable ExitReason closedFor;
     private volatile @Nullable Runnable gapAction;
     private @Nullable Consumer<AbstractSubscription> detach;

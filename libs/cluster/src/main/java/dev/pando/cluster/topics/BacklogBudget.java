@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,6 +33,15 @@ final class BacklogBudget {
     record Usage(AbstractSubscription subscription, long messageBytes, long queueBytes) {
         long bytes() {
             return messageBytes + queueBytes;
+        }
+
+        /// Only for a closed subscription.
+        Subscribers.Offset end() {
+            return Objects.requireNonNull(subscription.end);
+        }
+
+        long startBytes() {
+            return end().bytes() - messageBytes;
         }
     }
 
@@ -70,16 +80,30 @@ final class BacklogBudget {
 
     private void audit() {
         List<Usage> open = new ArrayList<>();
-        long available = bytesMax;
+        List<Usage> closed = new ArrayList<>();
         for (BacklogLimit backlog : registered()) {
             Usage usage = backlog.audit();
             if (usage.subscription().isOpen()) {
                 open.add(usage);
-            } else {
-                available -= usage.bytes();
+            } else if (usage.subscription().end != null) {
+                closed.add(usage);
             }
         }
-        closeLargest(open, Math.max(available, bytesMax / RESERVE_SHARES));
+        closeLargest(open, Math.max(bytesMax - bytesOfClosed(closed), bytesMax / RESERVE_SHARES));
+    }
+
+    /// Each mailbox has a range of its topic's messages. The ranges overlap, so their union counts.
+    private static long bytesOfClosed(List<Usage> closed) {
+        closed.sort(Comparator.comparingLong(Usage::startBytes));
+        Map<Subscribers, Long> countedUntil = new HashMap<>();
+        long total = 0;
+        for (Usage usage : closed) {
+            Subscribers.Offset end = usage.end();
+            long start = Math.max(usage.startBytes(), countedUntil.getOrDefault(end.stream(), 0L));
+            total += usage.queueBytes() + Math.max(0, end.bytes() - start);
+            countedUntil.merge(end.stream(), end.bytes(), Math::max);
+        }
+        return total;
     }
 
     private void closeLargest(List<Usage> open, long available) {

@@ -8,8 +8,12 @@ import java.util.Set;
 /// The local subscriptions of one topic or presence. Its lock gives all of them the messages in the same order.
 final class Subscribers {
 
+    /// A place in the stream of messages: the heap of all that came before it.
+    record Offset(Subscribers stream, long bytes) {}
+
     private final Broker broker;
     private final Set<AbstractSubscription> all = new LinkedHashSet<>(2);
+    private long deliveredBytes;
 
     Subscribers(Broker broker) {
         this.broker = broker;
@@ -20,7 +24,9 @@ final class Subscribers {
     }
 
     synchronized void remove(AbstractSubscription subscription) {
-        all.remove(subscription);
+        if (all.remove(subscription)) {
+            subscription.end = new Offset(this, deliveredBytes);
+        }
     }
 
     synchronized int size() {
@@ -39,6 +45,7 @@ final class Subscribers {
         int count;
         synchronized (this) {
             count = all.size();
+            deliveredBytes += delivery.heapBytes();
             for (AbstractSubscription subscription : all) {
                 if (!subscription.type.isInstance(delivery.message())) {
                     mismatch = subscription;

@@ -69,6 +69,24 @@ final class BacklogBudgetTest {
     }
 
     @Test
+    void theMailboxesOfClosedSubscriptionsCountASharedMessageOnce() {
+        var slow = IntStream.range(0, 20)
+                .mapToObj(_ -> (ProcessSubscription) process("shared", hung()))
+                .toList();
+        for (ProcessSubscription each : slow) {
+            publish("shared", 1, BLOB);
+            each.closeAsTooSlow("its backlogMax is exceeded");
+        }
+        Subscription other = callback("other");
+
+        publish("other", 70, BLOB);
+        assertThat(other.isOpen()).isTrue();
+
+        publish("other", 22, BLOB);
+        assertThat(other.isOpen()).isFalse();
+    }
+
+    @Test
     void smallRecordsCountWithTheirSizeOnTheHeap() {
         broker.serializer().register(Line.class);
         var line = new Line(Collections.nCopies(1000, new Point(1)));

@@ -48,7 +48,8 @@ final class HeapSize {
         return switch (value) {
             case null -> 0;
             case Record _ -> ofObject(value);
-            case Enum<?> _, Boolean _ -> 0;
+            case Enum<?> _, Boolean _, Byte _ -> 0;
+            case Short _, Integer _, Long _ -> isCached((Number) value) ? 0 : HEADER_BYTES;
             case String text -> CONTAINER_BYTES + (long) text.length();
             case byte[] bytes -> HEADER_BYTES + (long) bytes.length;
             case Object[] array -> ofAll(Arrays.asList(array), REFERENCE_BYTES);
@@ -61,6 +62,11 @@ final class HeapSize {
                         ? HEADER_BYTES + (long) FIELD_BYTES * Array.getLength(value)
                         : ofObject(value);
         };
+    }
+
+    /// The JDK shares the boxes of small numbers.
+    private static boolean isCached(Number number) {
+        return number.longValue() == number.byteValue();
     }
 
     private static long ofAll(Collection<?> values, int entryBytes) {

@@ -161,6 +161,10 @@ record NestedMigration(Root former, Version owner, Version reader, Manifest buil
                         + (former.role() == Change.Role.STATE ? "states" : "messages, jobs and answers")
                         + (isOwn() ? "" : " of " + owner.section().name()),
                 remedy(written, part)
+                        + (isFormer(part)
+                                ? ""
+                                : ". If its values keep their meaning, use today's " + Wording.type(part)
+                                        + " in the former type instead")
                         + (!isOwn() || canRun()
                                 ? ""
                                 : ". Delete the migration that cannot run, unless another database needs it"));

@@ -15,12 +15,11 @@ final class PoolerSlots {
     /// "pndw" in ASCII. Nodes of all releases must agree on it.
     private static final int KEY = 0x706e6477;
 
-    private static final String ACQUIRE =
-            "select slot from generate_series(1, %s) slot where pg_try_advisory_xact_lock(%s, slot) limit 1";
-
     private PoolerSlots() {}
 
     static boolean tryAcquire(Connection connection, int count) throws SQLException {
-        return !Sql.texts(connection, ACQUIRE.formatted(count, KEY)).isEmpty();
+        String query = "select slot from generate_series(1, %s) slot where pg_try_advisory_xact_lock(%s, slot) limit 1"
+                .formatted(count, KEY);
+        return !Sql.texts(connection, query).isEmpty();
     }
 }
