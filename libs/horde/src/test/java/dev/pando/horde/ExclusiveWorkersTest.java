@@ -16,6 +16,7 @@ import dev.pando.core.Pid;
 import dev.pando.core.Registration;
 import dev.pando.core.Self;
 import dev.pando.core.Step;
+import dev.pando.tools.Logs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.event.Level;
 
 /// A worker that holds something exclusive keeps its state and its messages through a move.
 @Tag("slow")
@@ -145,6 +147,8 @@ final class ExclusiveWorkersTest {
 
     record HoldsNothing() implements Counter {}
 
+    record DeclaredCounter() implements Counter, ExclusiveHandoff<Integer, Integer> {}
+
     record Undeclared() implements Gateway {}
 
     record Declared() implements Gateway, ExclusiveHandoff<Integer, Integer> {}
@@ -249,6 +253,32 @@ final class ExclusiveWorkersTest {
             assertThat(worker.shutDown()).isLessThan(ofSeconds(secondsMax));
 
             assertThat(finalCount(worker)).isEqualTo(90);
+        }
+    }
+
+    @Test
+    void aBrokenBuildHaltsUntilItCanRestore() {
+        provider.brokenNodes.add("n3");
+        try (Logs logged = Logs.capture(Level.INFO, "dev.pando");
+                OneWorker worker = start(new DeclaredCounter())) {
+            for (int i = 0; i < 40; i++) {
+                ChildSpec spec = ChildSpec.of("further" + i, new DeclaredCounter());
+                worker.on("n1", workers -> workers.startOrGet(spec));
+            }
+            worker.nodes.addNode();
+            worker.nodes.runFor(ofSeconds(3));
+
+            worker.shutDown();
+
+            assertThat(finalCount(worker)).isEqualTo(100);
+            assertThat(logged.with("does not get ready"))
+                    .singleElement()
+                    .asString()
+                    .contains("n3");
+            provider.brokenNodes.clear();
+            worker.nodes.runFor(ofSeconds(10));
+            assertThat(logged.with("takes workers of")).hasSize(1);
+            assertThat(logged.with("lost state")).isEmpty();
         }
     }
 

@@ -15,6 +15,7 @@ public enum Excuse {
     UNDECLARED_SESSION("guide/worker-recipes.md", "Without that declaration, only a drain can move such a worker"),
     RETRIED_RESTORE("guide/worker-recipes.md", "Pando retries `restore`"),
     SESSION_TAKEN("guide/worker-recipes.md", "the other side can take the login during a move"),
+    STOPPED_SERVICE("operate/upgrades.md", "Put the servers that they call before that child"),
     SLOW_JOIN("reference/lifecycle.md", "with a warning if a topology or one child takes 15 s"),
     NEW_CANDIDATE("reference/guarantees.md", "Nodes that agree on the candidates start a new id once"),
     UNKNOWN_TO_PEERS("reference/guarantees.md", "A node that stops for good takes along what no peer has learned"),

@@ -168,11 +168,20 @@ final class RequestChecks {
     private Stream<Harm> otherFailures() {
         return Stream.concat(
                 worker.all(ServiceFailed.class)
-                        .map(failed -> Harm.of(Rule.FAILED_CALL, failed, disruption(Span.at(failed)))),
+                        .map(failed -> Harm.of(
+                                Rule.FAILED_CALL,
+                                failed,
+                                disruption(Span.at(failed)).or(() -> stoppedService(failed)))),
                 worker.all(TerminateFailed.class)
                         .filter(this::isAwaited)
                         .map(failed -> Harm.of(
                                 Rule.FAILED_TERMINATE, failed, disruption(new Span(failed.begun(), failed.millis())))));
+    }
+
+    private Optional<Excuse> stoppedService(ServiceFailed failed) {
+        return Excuse.STOPPED_SERVICE.when(plan.has(Option.PLAIN)
+                && plan.has(Option.ORDER)
+                && cluster.timeOf(failed.instance(), Phase.SIGNALLED) <= failed.millis());
     }
 
     private Stream<Sent> casts() {

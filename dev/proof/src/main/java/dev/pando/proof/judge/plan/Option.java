@@ -171,7 +171,9 @@ public enum Option {
         return switch (this) {
             case RANDOM_PLACEMENT -> List.of(BOUNDED_LOAD);
             case DURABLE -> List.of(PLAIN);
-            case MERGES, EXPORT, TRAPS_ONLY_IN_INIT, EXCLUSIVE, LATE_RELEASE -> List.of(PLAIN, DURABLE);
+            case MERGES, EXPORT, TRAPS_ONLY_IN_INIT, EXCLUSIVE -> List.of(PLAIN, DURABLE);
+            // A first start is not retried, so it fails while the session of a passivated worker lasts.
+            case LATE_RELEASE -> List.of(PLAIN, DURABLE, PASSIVATES);
             case SAVES -> List.of(DURABLE);
             case STEPS -> List.of(PLAIN, PASSIVATES);
             // A worker that stops rightly ends those that are linked to it.

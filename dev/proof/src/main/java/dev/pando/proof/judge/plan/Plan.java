@@ -36,10 +36,7 @@ public record Plan(long seed, SortedMap<Option, Integer> options, List<Action> a
         }
         Plan plan = new Plan(seed, drawn, List.of());
         for (Option option : Option.values()) {
-            // A first start is not retried, so it fails while the session of a passivated worker lasts.
-            boolean isUnfit =
-                    option == Option.LATE_RELEASE && (!plan.has(Option.SESSION) || plan.has(Option.PASSIVATES));
-            if (isUnfit || option.conflicts().stream().anyMatch(plan::has)) {
+            if (option.conflicts().stream().anyMatch(plan::has)) {
                 plan = plan.with(option, 0);
             }
         }
