@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pando.core.Behaviour;
 import dev.pando.core.Call;
 import dev.pando.core.Cast;
+import dev.pando.core.ChildSpec;
 import dev.pando.core.Down;
 import dev.pando.core.ExclusiveHandoff;
 import dev.pando.core.ExitReason;
