@@ -20,6 +20,7 @@ import dev.pando.core.Registry;
 import dev.pando.core.Self;
 import dev.pando.core.Supervisable;
 import dev.pando.core.Token;
+import dev.pando.core.internal.ProcessAccess;
 import dev.pando.core.internal.lifecycle.NodeLifecycle;
 import java.time.Duration;
 import java.util.NoSuchElementException;
@@ -53,11 +54,13 @@ public final class Singleton implements Supervisable {
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(10);
 
+    private final Cluster cluster;
     private final Node node;
     private final SingletonDirectory directory;
     private final ChildSpec server;
 
     private Singleton(Cluster cluster, ChildSpec spec, Supplier<Election> elections) {
+        this.cluster = cluster;
         this.node = cluster.node();
         this.directory = new SingletonDirectory(node, spec.id());
         this.server = SingletonServer.childSpec(this, cluster, spec, elections, directory);
@@ -162,8 +165,15 @@ public final class Singleton implements Supervisable {
             }
             pause();
             left = timeout.minusNanos(now() - start);
-        } while (left.isPositive() && !NodeLifecycle.of(node).isStopping());
+        } while (left.isPositive() && (!NodeLifecycle.of(node).isStopping() || isWorkerWithPeers()));
         throw new ExitException(new ExitReason.NoProcess(this + " on any node that " + node + " reaches"));
+    }
+
+    /// A worker finishes its requests while its tree stops, and the singleton may move at that moment.
+    private boolean isWorkerWithPeers() {
+        return Self.inProcess()
+                && ProcessAccess.get().workerOf(node, Self.pid()).isPresent()
+                && !cluster.nodes().isEmpty();
     }
 
     private void pause() {
