@@ -5,7 +5,9 @@ import dev.pando.core.internal.ProcessAccess.Export;
 import dev.pando.core.internal.server.PackedState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,9 @@ final class Departure {
     private final LocalProcess self;
     private final List<Object> held = new ArrayList<>(0);
     private final Set<TimerMessage> overdueRounds = new HashSet<>();
+    /// The queued messages that may continue a loop of `init`, by identity, because a caller can send equal ones.
+    private @Nullable Set<Object> initialRounds;
+
     private final AtomicBoolean isRecheckQueued = new AtomicBoolean();
     private volatile Stage stage = new Serving();
     private volatile @Nullable InitialWork initialWork;
@@ -82,12 +87,28 @@ final class Departure {
     // ---- the work of `init`
 
     void beginInitialWork() {
+        initialRounds = Collections.newSetFromMap(new IdentityHashMap<>(1));
         initialWork = new InitialWork(self.mailbox.takenCount() + self.mailbox.length(), now());
     }
 
     /// How long the current callback has run, if the server has not accepted any message yet. Any thread may call this.
     Optional<Duration> initialCallbackTime() {
         return Optional.ofNullable(initialWork).map(work -> Duration.ofNanos(now() - work.callbackBegunNanos()));
+    }
+
+    /// Follows a loop that `init` has begun, such as `Poll(offset + 1)`, and returns whether a message is its next
+    /// round. That loop serves no request, and the successor's `init` begins it again.
+    boolean continuesInitialLoop(@Nullable Object handled, Object next) {
+        if (initialRounds == null) {
+            return false;
+        }
+        boolean isRound = handled != null
+                && handled.getClass() == next.getClass()
+                && (initialWork != null || initialRounds.contains(handled));
+        if (isRound || initialWork != null) {
+            initialRounds.add(next);
+        }
+        return isRound;
     }
 
     // ---- the wait
@@ -100,6 +121,10 @@ final class Departure {
     void afterHandling(Object item) {
         if (!(item instanceof TimerMessage)) {
             overdueRounds.clear();
+        }
+        // A closed server may have postponed the item.
+        if (initialRounds != null && !initialRounds.isEmpty() && !isClosed()) {
+            initialRounds.remove(TimerMessage.unwrap(item));
         }
         InitialWork work = initialWork;
         if (work != null) {

@@ -637,7 +637,8 @@ final class LocalProcess extends ProcessExecution {
         return ProcessTimer.every(this, interval, isRound ? new TimerMessage(tick) : tick);
     }
 
-    /// Whether a worker without [Handoff] continues a loop: it sends itself the message that it is handling.
+    /// Whether a worker without [Handoff] continues a loop: it sends itself the message that it is handling, or
+    /// the next one of a loop that `init` has begun.
     boolean isNextRound(Dest to, Object message) {
         return shedsLoad
                 && loop instanceof GenServerLoop
@@ -645,7 +646,12 @@ final class LocalProcess extends ProcessExecution {
                 && current == null
                 && !(message instanceof Call)
                 && pid.equals(to)
-                && lastMessage().filter(message::equals).isPresent();
+                && continuesLoop(lastMessage().orElse(null), message);
+    }
+
+    private boolean continuesLoop(@Nullable Object handled, Object next) {
+        Departure known = departure().orElse(null);
+        return (known != null && known.continuesInitialLoop(handled, next)) || next.equals(handled);
     }
 
     private Object fromTimer(Object message) {

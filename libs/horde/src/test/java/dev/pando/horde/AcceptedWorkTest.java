@@ -79,6 +79,9 @@ final class AcceptedWorkTest {
 
     record Rows(int count) implements Message, Cast {}
 
+    /// One of a chain of casts, which ends at page 0.
+    record Fetch(int page) implements Message, Cast {}
+
     record Refresh() implements Message, Cast {}
 
     /// Starts a timer that is faster than its handler.
@@ -137,6 +140,13 @@ final class AcceptedWorkTest {
                     Self.sleep(ofMillis(100));
                     Effects.add("row");
                 }
+                case Fetch(int page) -> {
+                    Self.sleep(ofMillis(100));
+                    Effects.add("page " + page);
+                    if (page > 0) {
+                        Self.cast(Self.pid(), new Fetch(page - 1));
+                    }
+                }
                 case Refresh refresh -> {
                     Self.sleep(ofSeconds(3));
                     Self.cast(Self.pid(), refresh);
@@ -184,6 +194,15 @@ final class AcceptedWorkTest {
         @Override
         public Memory init() {
             Self.continueWith(blocks ? new Click(Integer.MAX_VALUE) : new Spin());
+            return new Memory();
+        }
+    }
+
+    record Polling() implements Account {
+        @Override
+        public Memory init() {
+            Self.cast(Self.pid(), new Fetch(1_000_000));
+            Self.continueWith(new Fetch(2_000_000));
             return new Memory();
         }
     }
@@ -463,6 +482,15 @@ final class AcceptedWorkTest {
     }
 
     @Test
+    void theLastNodeEndsTheLoopsOfInitButFinishesThatOfAnAcceptedCast() {
+        Pod old = new Pod().start().with("polling");
+        old.cast("polling", new Fetch(20));
+
+        assertThat(old.shutDown()).isLessThan(ofSeconds(3));
+        assertThat(effects).containsOnlyOnce("page 0");
+    }
+
+    @Test
     void aTickStillFollowsALongBacklogOfCasts() {
         Pod old = new Pod().start().with("plain");
         new Pod().start();
@@ -659,7 +687,7 @@ final class AcceptedWorkTest {
     private Node newNode() {
         return simulation.start(
                 "n" + ++nodes,
-                Protocols.of(Eager.class, Plain.class, Moving.class),
+                Protocols.of(Eager.class, Polling.class, Plain.class, Moving.class),
                 Resources.of(new Effects(effects, new ArrayList<>())));
     }
 
@@ -673,6 +701,7 @@ final class AcceptedWorkTest {
                                 switch (id.replaceAll("\\d", "")) {
                                     case "plain" -> new Plain();
                                     case "blocking" -> new Eager(true);
+                                    case "polling" -> new Polling();
                                     case "looping" -> new Eager(false);
                                     default -> new Moving();
                                 })

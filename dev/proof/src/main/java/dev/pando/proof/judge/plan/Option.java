@@ -68,6 +68,8 @@ public enum Option {
     STEPS(8, Option::time),
     /// Further workers, without `Handoff`, block for good after their `init`, as in a read from a socket.
     LISTENS(8),
+    /// Those workers poll instead, in a loop of casts to themselves with a growing offset.
+    POLLS(50),
     /// The idle time after which a worker passivates.
     PASSIVATES(12, Option::timeout),
     /// Further workers are terminated, one by one.

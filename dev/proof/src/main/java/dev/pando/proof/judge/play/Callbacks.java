@@ -46,7 +46,7 @@ final class Callbacks {
     State init() {
         List<Long> saved = world.table.getOrDefault(name, List.of());
         if (id.role() == WorkerId.Role.LISTENER) {
-            Self.continueWith(new Worker.Listen());
+            Self.continueWith(plan.has(Option.POLLS) ? new Worker.Poll(0) : new Worker.Listen());
         } else {
             start(false);
         }
@@ -130,6 +130,11 @@ final class Callbacks {
             case Worker.NextStep next -> Step.noReply(step(next, state));
             case Worker.Listen _ -> {
                 Self.sleep(Duration.ofDays(1));
+                yield Step.noReply(state);
+            }
+            case Worker.Poll(int offset) -> {
+                Self.sleep(Duration.ofMillis(500));
+                Self.cast(Self.pid(), new Worker.Poll(offset + 1));
                 yield Step.noReply(state);
             }
             case Worker.BadRequest(String text) -> throw crash("too long: " + text);

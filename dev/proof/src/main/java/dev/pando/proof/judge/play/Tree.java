@@ -115,7 +115,10 @@ final class Tree {
 
     ChildSpec spec(WorkerId id) {
         return ChildSpec.of(id.toString(), Worker.of(plan, id))
-                .shutdown(id.role() == WorkerId.Role.LISTENER ? Duration.ofSeconds(1) : ChildSpec.SHUTDOWN)
+                .shutdown(
+                        id.role() == WorkerId.Role.LISTENER && !plan.has(Option.POLLS)
+                                ? Duration.ofSeconds(1)
+                                : ChildSpec.SHUTDOWN)
                 .restart(id.role() == WorkerId.Role.ENDING ? Restart.TRANSIENT : Restart.PERMANENT);
     }
 

@@ -45,6 +45,8 @@ interface Worker extends GenServer<Worker.Message, Worker.State> {
 
     record Listen() implements Message, Cast {}
 
+    record Poll(int offset) implements Message, Cast {}
+
     /// The writes, and the open long polls.
     ///
     /// @param origin the process whose `init` has made this state
