@@ -117,9 +117,10 @@ public final class Rebalancer {
     }
 
     private boolean willBeMisplaced(Entry entry) {
-        return (entry.state() == ChildState.STARTING || entry.state() == ChildState.SUSPENDED)
-                && entry.mayLeave()
-                && placer.isMisplaced(entry);
+        return switch (entry.state()) {
+            case PENDING, STARTING, CRASHED, SUSPENDED -> entry.mayLeave() && placer.isMisplaced(entry);
+            case RUNNING, HANDING_OVER, STOPPING, LOST_OWNER -> false;
+        };
     }
 
     /// Handles a child that was in transit while the members changed. This adds one round for each change, so that
