@@ -54,6 +54,7 @@ final class ExclusiveWorkersTest {
         Release release = Release.TERMINATE;
         Duration delay = Duration.ZERO;
         Duration cleanup = Duration.ZERO;
+        Duration roundTrip = Duration.ZERO;
         private long freeNanos = Long.MIN_VALUE;
 
         void logIn() {
@@ -100,6 +101,7 @@ final class ExclusiveWorkersTest {
 
         @Override
         default Integer restore(Integer count, int version) {
+            Self.sleep(Self.resource(Provider.class).roundTrip);
             if (Self.resource(Provider.class)
                     .brokenNodes
                     .contains(Self.node().name().name())) {
@@ -207,6 +209,38 @@ final class ExclusiveWorkersTest {
 
             assertThat(finalCount(worker)).isEqualTo(100);
             assertThat(provider.events).containsOnlyOnce("out").endsWith("in n2");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n2, 0", "n3, 0", "none, 250", "none, 600", "none, 1200"})
+    void theLateClaimOfAFailedRestoreDoesNotEndTheRestoredWorker(String broken, int delayMillis) {
+        provider.brokenNodes.add(broken);
+        provider.roundTrip = ofMillis(100);
+        provider.delay = ofMillis(delayMillis);
+        try (var worker = new OneWorker(new Declared(), provider)) {
+            worker.nodes.addNode();
+            worker.nodes.runFor(ofSeconds(3));
+            worker.cast(new Add());
+            worker.nodes.simulation().slow("n2", "n3", ofSeconds(1));
+            worker.nodes.simulation().slow("n3", "n2", ofSeconds(1));
+
+            worker.shutDown();
+
+            assertThat(finalCount(worker)).isOne();
+            assertThat(provider.events).containsOnlyOnce("out");
+        }
+    }
+
+    @Test
+    void aLateReleaseDoesNotBlameTheBuild() {
+        provider.delay = ofSeconds(5);
+        try (OneWorker worker = start(new Declared());
+                Logs logged = Logs.capture(Level.WARN, "dev.pando")) {
+            worker.shutDown();
+
+            assertThat(provider.events).contains("refused");
+            assertThat(logged.with("this build")).isEmpty();
         }
     }
 

@@ -55,6 +55,7 @@ import dev.pando.horde.internal.supervisor.moves.StateMessages;
 import dev.pando.horde.internal.supervisor.placement.DelayedPlacement;
 import dev.pando.horde.internal.supervisor.placement.Placer;
 import dev.pando.horde.internal.supervisor.protocol.BatchReader;
+import dev.pando.horde.internal.supervisor.protocol.Claim.Promotion;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol.Losses.Series;
@@ -340,7 +341,7 @@ final class SupervisorState {
             case SupervisorProtocol.NotAdopted(String id, Token former, ExitReason reason, boolean tried) ->
                 moves.applyRefusal(id, former, reason, tried);
             case SupervisorProtocol.RestoredElsewhere proof -> deployCheck.confirmFailedRestore(proof);
-            case SupervisorProtocol.RestoredLater(String id) -> restores.forgetFailure(id);
+            case SupervisorProtocol.ForgetFailedRestore(String id) -> restores.forgetFailure(id);
             case SupervisorProtocol.BrokenKind broken -> deployCheck.suspect(broken);
             case SupervisorProtocol.RetryRestore(String id, NodeName on, boolean isExclusive) ->
                 moves.retryRestore(new Payload(id), on, isExclusive);
@@ -579,8 +580,8 @@ final class SupervisorState {
         }
 
         @Override
-        public void promote(Entry entry) {
-            records.promote(entry);
+        public void promote(Entry entry, Promotion reason) {
+            records.promote(entry, reason);
         }
 
         @Override

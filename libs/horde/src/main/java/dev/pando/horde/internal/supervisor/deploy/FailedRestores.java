@@ -1,5 +1,6 @@
 package dev.pando.horde.internal.supervisor.deploy;
 
+import dev.pando.core.ExclusiveHandoff;
 import dev.pando.core.ExitReason;
 import dev.pando.core.Node;
 import dev.pando.core.Pid;
@@ -49,12 +50,19 @@ public final class FailedRestores {
         int retries;
         boolean isExclusive;
 
+        /// Whether the kind is an [ExclusiveHandoff], whose `restore` fails until its session is released.
+        boolean areExpected;
+
         /// Whether the proof is that of a halted peer.
         boolean isSuspected;
 
         Failures(String text, long nowNanos) {
             this.text = text;
             this.askedNanos = nowNanos;
+        }
+
+        boolean hasProof() {
+            return isSuspected || !restoredElsewhere.isEmpty();
         }
 
         boolean isBroken() {
@@ -95,16 +103,14 @@ public final class FailedRestores {
                                     + reason.describe(),
                             now()));
             failures.failed.add(theirs.id());
+            failures.areExpected = theirs.spec().behaviour() instanceof ExclusiveHandoff;
             failures.lastNanos = now();
         }
     }
 
     public void forgetFailure(String id) {
         byKind.values()
-                .removeIf(failures -> failures.failed.remove(id)
-                        && failures.failed.isEmpty()
-                        && failures.restoredElsewhere.isEmpty()
-                        && !failures.isSuspected);
+                .removeIf(failures -> failures.failed.remove(id) && failures.failed.isEmpty() && !failures.hasProof());
     }
 
     /// Returns whether a kind has just turned out to be broken.
@@ -191,6 +197,7 @@ public final class FailedRestores {
 
     List<DeployCheck.Finding> findings() {
         return byKind.values().stream()
+                .filter(failures -> !failures.areExpected || failures.hasProof())
                 .map(failures -> new DeployCheck.Finding(failures.isBroken(), failures.text))
                 .toList();
     }

@@ -24,6 +24,7 @@ import dev.pando.horde.internal.GroupedLog;
 import dev.pando.horde.internal.supervisor.moves.Move.Phase;
 import dev.pando.horde.internal.supervisor.moves.MoveQueue.MoveRequest;
 import dev.pando.horde.internal.supervisor.moves.Refusals.Next;
+import dev.pando.horde.internal.supervisor.protocol.Claim.Promotion;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.StopReasons;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
@@ -102,7 +103,7 @@ public final class Moves {
         void flushIfChanged(Payload key);
 
         /// Makes a child, and its later moves, win against the copies that its earlier offers may have started.
-        void promote(Entry entry);
+        void promote(Entry entry, Promotion reason);
 
         /// Gives up a child that another node has adopted.
         void giveUp(Entry former, Entry now);
@@ -627,6 +628,9 @@ public final class Moves {
             if (tried) {
                 Refusals.addFailedStart(move, reason);
             }
+            if (tried || move.isClaimed) {
+                context.mine(move.key).ifPresent(entry -> context.promote(entry, Promotion.FAILED_START));
+            }
             offerElsewhereOrStay(move, reason);
             if (!tried) {
                 // A new node refuses children until it has a quorum.
@@ -707,7 +711,7 @@ public final class Moves {
     }
 
     private void abandonOffer(Move move, ExitReason reason) {
-        context.mine(move.key).ifPresent(context::promote);
+        context.mine(move.key).ifPresent(entry -> context.promote(entry, Promotion.ABANDONED_OFFER));
         offerElsewhereOrStay(move, reason);
     }
 
@@ -734,6 +738,9 @@ public final class Moves {
 
     private void stay(Move move, ExitReason reason) {
         close(move);
+        if (move.isCancelled) {
+            offers.reportCancelled(move);
+        }
         // A draining node logs the number of remaining children instead.
         eventLog.add(
                 context.isLeaving() ? Level.DEBUG : Level.INFO,

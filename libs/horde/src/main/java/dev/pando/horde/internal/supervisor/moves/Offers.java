@@ -19,6 +19,7 @@ import dev.pando.horde.internal.supervisor.replication.Outbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Sends a moving child to its target, in a form that the target's release can read. Confined to the server's process.
 final class Offers {
@@ -113,12 +114,9 @@ final class Offers {
 
     /// Notifies the nodes on which a state has failed that another one has restored it.
     void reportRestored(Move move, Entry now) {
-        for (NodeName failed : move.failedEarlyOn) {
-            if (move.hasState() && !move.failedOn.contains(failed) && node.understands(failed, Feature.MOVED_REPLIES)) {
-                context.server(failed)
-                        .ifPresent(server -> outbox.send(server, new SupervisorProtocol.RestoredLater(now.id())));
-            }
-        }
+        move.failedEarlyOn.stream()
+                .filter(failed -> !move.failedOn.contains(failed))
+                .forEach(failed -> dismissFailure(move, failed));
         for (NodeName failed : move.failedOn) {
             if (move.hasState() && node.understands(failed, Feature.COMPLETE_MOVES)) {
                 context.server(failed)
@@ -126,6 +124,20 @@ final class Offers {
                                 server,
                                 new SupervisorProtocol.RestoredElsewhere(now.id(), Owner.of(now), move.isVacated)));
             }
+        }
+    }
+
+    /// The failed restores of a cancelled move say nothing about a build, because a retry might have succeeded.
+    void reportCancelled(Move move) {
+        Stream.concat(move.failedEarlyOn.stream(), move.failedOn.stream())
+                .distinct()
+                .forEach(failed -> dismissFailure(move, failed));
+    }
+
+    private void dismissFailure(Move move, NodeName failed) {
+        if (move.hasState() && node.understands(failed, Feature.MOVED_REPLIES)) {
+            context.server(failed)
+                    .ifPresent(server -> outbox.send(server, new SupervisorProtocol.ForgetFailedRestore(move.id())));
         }
     }
 

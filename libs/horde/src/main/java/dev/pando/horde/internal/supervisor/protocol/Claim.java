@@ -14,6 +14,20 @@ import dev.pando.core.wire.WireName;
 @WireName("dev.pando.horde.Claim")
 public record Claim(Token token, int takeOvers, Token origin) {
 
+    /// The reason for which a claim is [#promoted].
+    public enum Promotion {
+        /// The target has withdrawn its claim, which may still be in flight to the next target.
+        FAILED_START(1),
+        /// The target may run a copy. That one must not catch up through the failed starts of its own moves.
+        ABANDONED_OFFER(1 << 20);
+
+        private final int steps;
+
+        Promotion(int steps) {
+            this.steps = steps;
+        }
+    }
+
     /// Creates the claim for a first start or a failover.
     public Claim(Token token, int takeOvers) {
         this(token, takeOvers, token);
@@ -26,14 +40,15 @@ public record Claim(Token token, int takeOvers, Token origin) {
         return new Claim(next, takeOvers, origin);
     }
 
-    /// This claim after its owner has abandoned an offer, whose target may run a copy. The result and all its later
-    /// hand-overs beat that copy, although their tokens are younger.
+    /// This claim after an unsuccessful offer. The result and all its later hand-overs beat the target's claim,
+    /// although their tokens are younger.
     ///
     /// Nodes of every release must choose the same winner, so a field that [#beats] has always compared says it.
     /// The origin's incarnation is compared last, and its timestamp and node already identify the start.
     /// So lowering it changes the order only among [siblings][#isSiblingOf].
-    public Claim promoted() {
-        return new Claim(token, takeOvers, new Token(origin.stamp(), origin.node(), origin.incarnation() - 1));
+    public Claim promoted(Promotion reason) {
+        return new Claim(
+                token, takeOvers, new Token(origin.stamp(), origin.node(), origin.incarnation() - reason.steps));
     }
 
     /// Whether both claims stem from the same start or failover, through any moves.

@@ -100,8 +100,9 @@ public record Entry(
     }
 
     /// A later version of the record, see [Claim#promoted].
-    public Entry promoted(long later) {
-        return new Entry(key, claim.promoted(), later, spec, state, pid, crashed, handedOver, stateOrigin, firstStart);
+    public Entry promoted(Claim.Promotion reason, long later) {
+        return new Entry(
+                key, claim.promoted(reason), later, spec, state, pid, crashed, handedOver, stateOrigin, firstStart);
     }
 
     /// The first start or the failover with which this copy's state began. A failover begins a new state, so earlier

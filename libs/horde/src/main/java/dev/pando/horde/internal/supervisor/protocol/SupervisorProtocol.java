@@ -271,9 +271,9 @@ public sealed interface SupervisorProtocol extends WireAccess.Tolerant {
         public record Series(Ref id, long count, String last, long ageNanos, long recovered) {}
     }
 
-    /// A `restore` that has failed on the receiver came too early, and says nothing about its build.
+    /// A `restore` that has failed on the receiver may have come too early, and says nothing about its build.
     @Requires(Feature.MOVED_REPLIES)
-    record RestoredLater(String id) implements SupervisorProtocol, Cast {}
+    record ForgetFailedRestore(String id) implements SupervisorProtocol, Cast {}
 
     /// Timer: ask a moving child again to export its state.
     @WireName("dev.pando.horde.SupervisorProtocol$SuspendAgain")

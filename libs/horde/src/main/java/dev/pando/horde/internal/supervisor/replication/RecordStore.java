@@ -14,6 +14,7 @@ import dev.pando.horde.DistributedSupervisor;
 import dev.pando.horde.SupervisorStatus;
 import dev.pando.horde.internal.supervisor.directory.ChildDirectory;
 import dev.pando.horde.internal.supervisor.protocol.Claim;
+import dev.pando.horde.internal.supervisor.protocol.Claim.Promotion;
 import dev.pando.horde.internal.supervisor.protocol.Entry;
 import dev.pando.horde.internal.supervisor.protocol.SupervisorProtocol;
 import dev.pando.horde.internal.supervisor.protocol.Tombstone;
@@ -181,8 +182,8 @@ public final class RecordStore {
     }
 
     /// See [Claim#promoted].
-    public void promote(Entry mine) {
-        put(mine.promoted(node.hybridClock().nextAfter(mine.version())));
+    public void promote(Entry mine, Promotion reason) {
+        put(mine.promoted(reason, node.hybridClock().nextAfter(mine.version())));
     }
 
     /// Moves a child of this node to its next state.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pando.core.NodeName;
 import dev.pando.core.Token;
+import dev.pando.horde.internal.supervisor.protocol.Claim.Promotion;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -49,16 +50,22 @@ class ClaimTest {
     void anAbandonedOfferLosesToAllLaterMoves() {
         Claim first = claim(0, 100, a, 1);
         Claim abandoned = first.handedOver(new Token(200, b, 1));
-        Claim second = first.promoted().handedOver(new Token(300, NodeName.of("c"), 1));
+        Claim second = first.promoted(Promotion.ABANDONED_OFFER).handedOver(new Token(300, NodeName.of("c"), 1));
 
         assertThat(second.beats(abandoned)).isTrue();
         assertThat(second.handedOver(new Token(400, a, 1)).beats(abandoned)).isTrue();
-        assertThat(first.promoted().beats(second))
+        assertThat(first.promoted(Promotion.ABANDONED_OFFER).beats(second))
                 .as("while it is not given up")
                 .isTrue();
         assertThat(second.continues(first)).isTrue();
-        assertThat(abandoned.continues(first.promoted())).isFalse();
-        assertThat(first.promoted().isHandedOver()).isFalse();
+        assertThat(abandoned
+                        .promoted(Promotion.FAILED_START)
+                        .promoted(Promotion.FAILED_START)
+                        .beats(second))
+                .isFalse();
+        assertThat(abandoned.continues(first.promoted(Promotion.ABANDONED_OFFER)))
+                .isFalse();
+        assertThat(first.promoted(Promotion.ABANDONED_OFFER).isHandedOver()).isFalse();
     }
 
     @Test
@@ -67,7 +74,10 @@ class ClaimTest {
             assertThat(claims())
                     .filteredOn(y -> !y.isSiblingOf(x))
                     .isNotEmpty()
-                    .allMatch(y -> x.promoted().promoted().beats(y) == x.beats(y));
+                    .allMatch(y -> x.promoted(Promotion.ABANDONED_OFFER)
+                                    .promoted(Promotion.ABANDONED_OFFER)
+                                    .beats(y)
+                            == x.beats(y));
         }
     }
 
