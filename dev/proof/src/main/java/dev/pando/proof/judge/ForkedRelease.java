@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.pando.cli.Json;
 import dev.pando.proof.judge.check.Outcome;
+import dev.pando.proof.judge.plan.Option;
 import dev.pando.proof.judge.plan.Plan;
 import dev.pando.proof.judge.play.Run;
 import dev.pando.testkit.Simulation;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,7 @@ final class ForkedRelease implements Release {
     private static final ObjectMapper JSON = Json.mapper();
 
     private final Path folder;
+    private final boolean hasExclusiveHandoff;
     private final Process jvm;
     private final PrintWriter plans;
 
@@ -38,6 +41,9 @@ final class ForkedRelease implements Release {
         }
         classPath.add(System.getProperty("java.class.path"));
         this.folder = folder;
+        try (var core = new JarFile(jarOf("core", folder).toFile())) {
+            this.hasExclusiveHandoff = core.getEntry("dev/pando/core/ExclusiveHandoff.class") != null;
+        }
         this.jvm = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx1g",
@@ -80,6 +86,11 @@ final class ForkedRelease implements Release {
             throw new UncheckedIOException(
                     "the release in " + folder + " cannot play '" + plan + "': " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public boolean supports(Plan plan) {
+        return hasExclusiveHandoff || !plan.has(Option.EXCLUSIVE);
     }
 
     @Override

@@ -13,6 +13,11 @@ public interface Release extends AutoCloseable {
 
     Outcome play(Plan plan);
 
+    /// Whether this build has the API of a plan's program. Otherwise it plays a different program, and is no baseline.
+    default boolean supports(Plan plan) {
+        return true;
+    }
+
     /// The build of this JVM.
     static Release today() {
         return plan -> Outcome.of(plan, Run.play(plan, Simulation.of(plan.seed()), true));

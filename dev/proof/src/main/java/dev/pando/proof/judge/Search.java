@@ -75,7 +75,9 @@ public final class Search {
         List<Finding> findings = new ArrayList<>();
         outcome.violatedRules().forEach(rule -> findings.add(new Finding(rule, false, plan)));
         // The baseline need not play a plan in which nothing can be worse.
-        if (baseline.isPresent() && !worseRules(outcome, Outcome.HARMLESS).isEmpty()) {
+        if (baseline.isPresent()
+                && baseline.get().supports(plan)
+                && !worseRules(outcome, Outcome.HARMLESS).isEmpty()) {
             worseRules(outcome, baseline.get().play(plan)).stream()
                     .map(rule -> new Finding(rule, true, plan))
                     .filter(finding -> confirm(finding, CONFIRMING_SEEDS).isPresent())
