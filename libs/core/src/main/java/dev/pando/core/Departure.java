@@ -104,6 +104,7 @@ final class Departure {
         }
         boolean isRound = handled != null
                 && handled.getClass() == next.getClass()
+                && !(next instanceof Enum)
                 && (initialWork != null || initialRounds.contains(handled));
         if (isRound || initialWork != null) {
             initialRounds.add(next);

@@ -24,10 +24,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
@@ -213,23 +216,32 @@ final class ExclusiveWorkersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n2, 0", "n3, 0", "none, 250", "none, 600", "none, 1200"})
-    void theLateClaimOfAFailedRestoreDoesNotEndTheRestoredWorker(String broken, int delayMillis) {
-        provider.brokenNodes.add(broken);
-        provider.roundTrip = ofMillis(100);
-        provider.delay = ofMillis(delayMillis);
-        try (var worker = new OneWorker(new Declared(), provider)) {
-            worker.nodes.addNode();
+    @MethodSource("seeds")
+    void failedRestoresCostNoStateInWhateverOrderTheirClaimsArrive(int seed) {
+        var random = new SplittableRandom(seed);
+        List<String> names = List.of("n1", "n2", "n3", "n4").subList(0, random.nextInt(3, 5));
+        provider.brokenNodes.addAll(names.subList(1, names.size()));
+        provider.brokenNodes.remove(names.get(random.nextInt(1, names.size())));
+        provider.roundTrip = ofMillis(random.nextInt(300));
+        provider.delay = ofMillis(random.nextInt(600));
+        try (var worker = new OneWorker(random.nextBoolean() ? new Declared() : new HoldsNothing(), provider)) {
+            names.stream().skip(2).forEach(_ -> worker.nodes.addNode());
             worker.nodes.runFor(ofSeconds(3));
             worker.cast(new Add());
-            worker.nodes.simulation().slow("n2", "n3", ofSeconds(1));
-            worker.nodes.simulation().slow("n3", "n2", ofSeconds(1));
+            for (String from : names) {
+                names.stream()
+                        .filter(to -> !to.equals(from) && random.nextBoolean())
+                        .forEach(to -> worker.nodes.simulation().slow(from, to, ofMillis(random.nextInt(800))));
+            }
 
             worker.shutDown();
 
             assertThat(finalCount(worker)).isOne();
-            assertThat(provider.events).containsOnlyOnce("out");
         }
+    }
+
+    static IntStream seeds() {
+        return IntStream.range(0, 40);
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One node's copy of the records of all children. A pure state machine without processes or time; confined to
@@ -152,6 +153,8 @@ public final class Replica {
         }
         if (known.isPresent()) {
             keepRival(known.get(), entry);
+            // A promoted claim can win although its earlier record has lost.
+            dropRivals(entry.key(), entry::hasOwnerOf);
         }
         put(entry);
         return Optional.of(new Change(known, Optional.of(entry)));
@@ -173,9 +176,13 @@ public final class Replica {
     }
 
     private void dropRivals(Tombstone tombstone) {
-        List<Entry> standing = rivals.get(tombstone.key());
-        if (standing != null && standing.removeIf(rival -> tombstone.covers(rival.claim())) && standing.isEmpty()) {
-            rivals.remove(tombstone.key());
+        dropRivals(tombstone.key(), rival -> tombstone.covers(rival.claim()));
+    }
+
+    private void dropRivals(Payload key, Predicate<Entry> isObsolete) {
+        List<Entry> standing = rivals.get(key);
+        if (standing != null && standing.removeIf(isObsolete) && standing.isEmpty()) {
+            rivals.remove(key);
         }
     }
 
