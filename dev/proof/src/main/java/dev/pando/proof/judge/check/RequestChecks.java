@@ -11,6 +11,7 @@ import dev.pando.proof.judge.history.Event.Phase;
 import dev.pando.proof.judge.history.Event.Published;
 import dev.pando.proof.judge.history.Event.Sent;
 import dev.pando.proof.judge.history.Event.ServiceFailed;
+import dev.pando.proof.judge.history.Event.Started;
 import dev.pando.proof.judge.history.Event.TerminateFailed;
 import dev.pando.proof.judge.history.Event.Via;
 import dev.pando.proof.judge.history.History;
@@ -36,6 +37,8 @@ final class RequestChecks {
     private static final int CAST_STALL_MILLIS = 5_000;
     /// The longest attempt of a router.
     private static final int ATTEMPT_MILLIS = 5_000;
+
+    private static final int HANDSHAKE_MILLIS_MAX = 2_000;
     /// A refused call counts as answerable if it had this much more time than it needs.
     private static final int SPARE_MILLIS = 100;
 
@@ -154,11 +157,20 @@ final class RequestChecks {
                     plan.has(Option.LINKED_REPLY) && circumstances.moveMillis() > 0.75 * circumstances.drainMillis());
         }
         double idle = time.idleMillis(worker.all(Busy.class).filter(busy -> busy.write() != call.write()));
+        double spare = idle - call.cost() - plan.get(Option.LINKED_REPLY);
         return Excuse.OVERLOAD
-                .when(isRefusal(failed)
-                        || idle < call.cost() + plan.get(Option.LINKED_REPLY) + Circumstances.SLACK_MILLIS)
-                .or(() -> Excuse.RETRIED_RESTORE.when(mayRetryRestore()
-                        && idle < call.cost() + plan.get(Option.LINKED_REPLY) + 2 * Circumstances.HAND_OVER_MILLIS));
+                .when(isRefusal(failed) || spare < Circumstances.SLACK_MILLIS)
+                .or(() -> Excuse.OPEN_HANDSHAKE.when(spare - handshakeMillis(call) < Circumstances.SLACK_MILLIS))
+                .or(() -> Excuse.RETRIED_RESTORE.when(mayRetryRestore() && spare < 2 * Circumstances.HAND_OVER_MILLIS));
+    }
+
+    /// How long a first call has waited until the node of its worker was connected to all others.
+    private double handshakeMillis(Sent call) {
+        return worker.all(Started.class)
+                .findFirst()
+                .map(first -> Math.min(first.millis(), cluster.timeOf(first.instance(), Phase.KNOWN)))
+                .map(until -> Math.clamp(until - call.millis(), 0, HANDSHAKE_MILLIS_MAX))
+                .orElse(0.0);
     }
 
     private boolean mayRetryRestore() {
