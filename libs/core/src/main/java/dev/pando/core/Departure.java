@@ -5,9 +5,7 @@ import dev.pando.core.internal.ProcessAccess.Export;
 import dev.pando.core.internal.server.PackedState;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +38,7 @@ final class Departure {
     private final LocalProcess self;
     private final List<Object> held = new ArrayList<>(0);
     private final Set<TimerMessage> overdueRounds = new HashSet<>();
-    /// The queued messages that may continue a loop of `init`, by identity, because a caller can send equal ones.
+    /// The queued messages that may continue a loop of `init`.
     private @Nullable Set<Object> initialRounds;
 
     private final AtomicBoolean isRecheckQueued = new AtomicBoolean();
@@ -87,7 +85,7 @@ final class Departure {
     // ---- the work of `init`
 
     void beginInitialWork() {
-        initialRounds = Collections.newSetFromMap(new IdentityHashMap<>(1));
+        initialRounds = new HashSet<>();
         initialWork = new InitialWork(self.mailbox.takenCount() + self.mailbox.length(), now());
     }
 
